@@ -119,12 +119,15 @@ function toleratesInMemory(
   return voting.length >= majority(voters.length)
 }
 
-/** Whether the data would survive the crash of any one voter, and if not, whether waiting helps. */
-export function crashMarginOf(cluster: Seen): 'safe' | 'reduced' | 'none' {
+/**
+ * Whether the data would survive the crash of any one voter, and if not, whether waiting helps. With
+ * `ignoresDisks`, the quorum must survive too.
+ */
+export function crashMarginOf(cluster: Seen, ignoresDisks = false): 'safe' | 'reduced' | 'none' {
   const { membership, state } = cluster
   const { configuration } = state
   if (configuration === undefined) return 'none'
-  if (votersHaveDisks(configuration.settings)) return 'safe'
+  if (!ignoresDisks && votersHaveDisks(configuration.settings)) return 'safe'
   const { voters, seats: targetVoters } = configuration
   if (stayingVoters(voters, cluster).length > majority(voters.length)) return 'safe'
   // A dead member counts, because its supervisor will restart it. The voters may have shrunk meanwhile.

@@ -73,7 +73,7 @@ export function assemble(
     isShared,
     announce: (isDraining) => host.dispatch({ type: 'draining', isDraining }),
     hazards: {
-      crashMargin: () => crashMarginOf(cluster),
+      crashMargin: (options) => crashMarginOf(cluster, options?.ignoresDisks),
       watchStalls: () => watchStalls({ clock, timing, hasEnded: () => status.hasEnded }),
       noteJob,
     },

@@ -8,8 +8,11 @@
 export const jobHazardsKey: unique symbol = Symbol.for('quorate.jobHazards')
 
 export interface JobHazards {
-  /** Says whether the data would survive if a job crashed its process now. */
-  readonly crashMargin: () => CrashMargin
+  /**
+   * Says whether the data would survive if a job crashed its process now. `ignoresDisks` asks the same
+   * of the quorum; a peer of an earlier release does not read it.
+   */
+  readonly crashMargin: (options?: { readonly ignoresDisks: boolean }) => CrashMargin
   /** Starts to watch the calling thread, so that a job can tell its own stall from an outage. */
   readonly watchStalls: () => StallWatch
   /** Notes a job or a worker until the result is called, for the check of SIGTERM. Absent before 0.10.0. */

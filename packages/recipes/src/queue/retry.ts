@@ -15,21 +15,26 @@ export interface Requeue extends AbortOptions {
   readonly choose: () => readonly StoredItem[]
   /** The attempts that count as used afterwards. @default 0 */
   readonly attempts?: number
+  /** How many of those attempts, the latest ones, had no result. Only for a single item. @default 0 */
+  readonly crashes?: number
 }
 
 /** Resolves with the items that it has moved. */
 export function requeue(
   state: KeyState,
   keys: QueueKeys,
-  { choose, attempts = 0, signal }: Requeue,
+  { choose, attempts = 0, crashes = 0, signal }: Requeue,
 ): Promise<readonly StoredItem[]> {
   const attempt = async () => {
     const items = choose()
     const build = (transaction: Transaction, next: number) => {
       for (const [i, item] of items.entries()) {
         removeFromPlace(transaction, keys, item)
-        const place = newPlace('items', next + i, { id: labelOf(item.name).id, attempts })
+        const label = { id: labelOf(item.name).id, attempts: attempts - crashes }
+        const place = newPlace('items', next + i, label)
         addAt(transaction, keys, { place, value: item.key.value })
+        if (crashes > 0)
+          transaction.set(keys.takingsOf(keys.pathOf(place)), Buffer.from(`${attempts}`))
       }
     }
     return items.length === 0 || (await append(state, keys, build, { signal })) ? items : undefined

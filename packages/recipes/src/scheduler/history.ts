@@ -12,7 +12,7 @@ export interface ScheduleRun {
   /** When the run was due or requested. For skipped occurrences, when the first was due. */
   readonly at: Date
   readonly outcome: RunOutcome
-  /** Why it failed or was interrupted, cut to 500 characters. */
+  /** Why it failed or was interrupted, with the error's causes, cut to 500 characters. */
   readonly error: string | undefined
   /** 0 if it was skipped, or if its peer could not record the end. */
   readonly durationMs: number

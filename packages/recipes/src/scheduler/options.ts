@@ -47,8 +47,13 @@ export interface SchedulerOptions {
    * @default no limit
    */
   readonly timeoutMs?: number | undefined
-  /** How often a run is started if it fails or is interrupted. 1 means at most once. @default 1 */
+  /**
+   * How often a run is started if it fails or is interrupted. 1 means at most once. Occurrences that
+   * fall due before the last attempt has ended are missed. @default 1
+   */
   readonly attempts?: number | undefined
+  /** Gives a run up after this many interrupted attempts in a row, up to 1,000. @default no limit */
+  readonly maxCrashes?: number | undefined
   /** The delay after the first failed attempt. It doubles each time, up to an hour. @default 1_000 */
   readonly backoffMs?: number | undefined
 }
@@ -59,15 +64,25 @@ export interface SettledOptions {
   readonly catchUp: CatchUp
   readonly timeoutMs: number | undefined
   readonly attempts: number
+  readonly maxCrashes: number | undefined
   readonly backoffMs: number
 }
 
-const fields = ['schedule', 'timeZone', 'run', 'catchUp', 'timeoutMs', 'attempts', 'backoffMs']
+const fields = [
+  'schedule',
+  'timeZone',
+  'run',
+  'catchUp',
+  'timeoutMs',
+  'attempts',
+  'maxCrashes',
+  'backoffMs',
+]
 
 /** @throws QuorateError ERR_QUORATE_OPTION */
 export function settleOptions(options: SchedulerOptions): SettledOptions {
   requireFields(undefined, options, fields)
-  const { run, catchUp = 'none', timeoutMs, attempts = 1 } = options
+  const { run, catchUp = 'none', timeoutMs, attempts = 1, maxCrashes } = options
   const { backoffMs = policies.schedule.backoff.firstMs } = options
   const rule = ruleOf(options.schedule, options.timeZone)
   requireRule('run', run, typeof run === 'function', 'a function')
@@ -75,6 +90,7 @@ export function settleOptions(options: SchedulerOptions): SettledOptions {
   requireRule('catchUp', catchUp, isPolicy, `'none', 'last' or 'all'`)
   if (timeoutMs !== undefined) requireWhole('timeoutMs', timeoutMs, 1, maxTimerMs)
   requireWhole('attempts', attempts, 1, 1_000_000)
+  if (maxCrashes !== undefined) requireWhole('maxCrashes', maxCrashes, 1, 1_000)
   requireWhole('backoffMs', backoffMs, 0, maxTimerMs)
-  return { rule, run, catchUp, timeoutMs, attempts, backoffMs }
+  return { rule, run, catchUp, timeoutMs, attempts, maxCrashes, backoffMs }
 }

@@ -81,6 +81,26 @@ describe('failed items', function () {
     assert.equal(q.peer(0).state.local.children('/recipes/queues/jobs/ids').names.length, 2)
   })
 
+  for (const total of [30, 300]) {
+    it(`beyond keepFailed.count are summed up in one warning a minute, of ${total} items`, async () => {
+      await using q = await Queues.start({ size: 1 })
+      const counts = () =>
+        q.warnings.flatMap((text) => /deleted (\d+) failed .*count \(5\)/.exec(text)?.[1] ?? [])
+      const worker = q.at(0).process(fails, { attempts: 1, keepFailed: { count: 5 } })
+      await putAll(q, numbers(total))
+      await q.untilCounts({ failed: 5 })
+      const [first, ...early] = counts()
+      assert.deepEqual(early, [])
+      await q.cluster.advance(61_000)
+      assert.deepEqual(counts(), [first, `${total - 5 - first}`])
+      await q.at(0).put('last')
+      await q.cluster.advance(1_000)
+      assert.equal(counts().length, 2)
+      await worker.stop()
+      assert.deepEqual(counts().slice(2), ['1'])
+    })
+  }
+
   it('beyond keepFailed.ms are deleted without a further failure', async () => {
     await using q = await Queues.start({ size: 1 })
     const hourMs = 3_600_000
@@ -92,6 +112,7 @@ describe('failed items', function () {
     assert.deepEqual(await failedIds(q), ['new'])
     await q.cluster.advance(2 * hourMs)
     assert.deepEqual(await failedIds(q), [])
+    assert.doesNotMatch(q.warnings.join(), /keepFailed/)
   })
 
   it('do not fill the store with keepFailed, also with a low limit on steps', async () => {

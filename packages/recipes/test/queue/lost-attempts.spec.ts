@@ -180,4 +180,45 @@ describe('an item whose worker crashed', function () {
     cluster.members[started[0] ?? 0]?.crash()
     await cluster.until('the item runs again', () => started.length === 2, 1_000)
   })
+
+  for (const size of [3, 5]) {
+    const behaviour = size === 3 ? 'waits for the voters' : 'does not wait if a majority is safe'
+    it(`${behaviour} from its second crash on, with ${size} voters that have disks`, async () => {
+      const cluster = new SimulatedCluster(1, size)
+      const started = []
+      const start = (member) => {
+        const run = member.start()
+        const jobs = queue(withSimulatedJobs(run.peer, run, cluster), 'jobs').text
+        const handler = ({ value }) =>
+          value === 'poison' ? new Promise(() => started.push(member)) : done.push(value)
+        run.process.arrive('stream', () => jobs.process(handler, { attempts: 20 }))
+        return (value) => run.process.arrive('stream', () => void jobs.put(value))
+      }
+      const done = []
+      const [put] = cluster.members.map(start)
+      const hasSessions = () => cluster.members.every(({ run }) => run?.peer.state.session.isHeld)
+      await cluster.until('it is ready', hasSessions)
+      put('poison')
+      await cluster.until('the item runs', () => started.length === 1)
+      started[0].crash()
+      await cluster.until('the first takeover is immediate', () => started.length === 2, 1_000)
+      started[1].crash()
+      for (let crashes = 2; crashes <= 4; crashes++) {
+        const [first, second] = cluster.members.filter(({ run }) => run === undefined)
+        // One voter stays away.
+        const putOther = second && start(second)
+        if (size === 5) {
+          await cluster.until('it runs again', () => started.length > crashes, 10_000)
+        } else {
+          putOther?.('other')
+          await cluster.run(15_000)
+          assert.deepEqual([started.length, done], [crashes, ['other']])
+        }
+        start(first)
+        await cluster.until('it runs again', () => started.length > crashes, 5_000)
+        await cluster.until('all are back', hasSessions)
+        started[crashes].crash()
+      }
+    })
+  }
 })

@@ -18,6 +18,7 @@ import { unlessAborted } from '../../waiting/abort.ts'
 import { attemptsIn, placeholderName, type QueueKeys, type StoredItem, taker } from '../keys.ts'
 import { type Label, labelOf, type Place } from '../labels.ts'
 import { empty } from '../steps.ts'
+import { lastAttemptOf, type WorkerSettings } from './options.ts'
 
 /** A free item, with what its keys say about earlier attempts. */
 export interface FreeItem {
@@ -108,8 +109,7 @@ export class ItemClaim {
 
 export interface ClaimRequest {
   readonly candidates: readonly FreeItem[]
-  /** The most attempts to record. */
-  readonly attempts: number
+  readonly settings: WorkerSettings
   readonly itemsPerTransaction: number
   /** The store must not grow, so each holder's key replaces a placeholder. */
   readonly isStoreFull: boolean
@@ -151,10 +151,10 @@ export async function claimAll(
 function addClaim(
   state: KeyState,
   transaction: Transaction,
-  { candidate: { takings, counter, used }, holder }: ItemClaim,
-  { attempts, isStoreFull, description }: ClaimRequest,
+  { candidate: { takings, counter, used, label }, holder }: ItemClaim,
+  { settings, isStoreFull, description }: ClaimRequest,
 ): void {
-  const value = Buffer.from(`${used < attempts ? used + 1 : used}`)
+  const value = Buffer.from(`${used < lastAttemptOf(settings, label) ? used + 1 : used}`)
   setIfSame(transaction, { path: takings, value, read: counter })
   const placeholder = `${takings}/${placeholderName}`
   if (isStoreFull && state.local.get(placeholder) !== undefined) transaction.delete(placeholder)

@@ -2,7 +2,8 @@
  * Decides when a worker may claim an item whose last attempt ended without a result. Its keys do not
  * say whether that worker crashed or only lost its session, so the item waits in two cases:
  *
- * - It may have crashed a voter of an in-memory cluster, and another crash would cost the majority.
+ * - It may have crashed a voter, and another crash would cost the majority. With disks that loses no
+ *   data, so the item waits only from its second crash on, and a plain failover stays fast.
  * - Its worker may be about to refund the attempt (`lost-attempts.ts`).
  *
  * Both waits are bounded, and other items go on meanwhile. Safety never depends on them.
@@ -11,6 +12,7 @@ import type { Jobs, RealTimer } from '@quorate/peer'
 import { hazardsOf } from '../../peer/jobs.ts'
 import type { KeyState } from '../../peer/key-peer.ts'
 import type { FreeItem } from './claim.ts'
+import { lastAttemptOf, type WorkerSettings } from './options.ts'
 
 /** How long an item waits for the replacement of a crashed voter. */
 const maxWaitMs = 30_000
@@ -32,7 +34,7 @@ interface Waiting {
 export interface GateOptions {
   readonly state: KeyState
   readonly jobs: Jobs
-  readonly attempts: number
+  readonly settings: WorkerSettings
   /** Called when an item that was held back may be free to go. */
   readonly wake: () => void
 }
@@ -73,12 +75,12 @@ export class CrashGate {
     this.#options.jobs.time.clearTimeout(this.#timer)
   }
 
-  #mustWait(waiting: Waiting, { used }: FreeItem): boolean {
-    const { attempts, jobs } = this.#options
+  #mustWait(waiting: Waiting, { used, label }: FreeItem): boolean {
+    const { settings, jobs } = this.#options
     // No handler runs: the claim only moves the item to the failed ones.
-    if (used >= attempts) return waiting.waitedMs < refundMs
+    if (used >= lastAttemptOf(settings, label)) return waiting.waitedMs < refundMs
     if (waiting.waitedMs >= maxWaitMs) return false
-    const margin = hazardsOf(jobs)?.crashMargin()
+    const margin = hazardsOf(jobs)?.crashMargin({ ignoresDisks: used - label.attempts > 1 })
     if (margin !== 'none') waiting.lacksVoters = margin === 'reduced'
     return waiting.lacksVoters || (this.#afterOutageMs > 0 && waiting.waitedMs < refundMs)
   }

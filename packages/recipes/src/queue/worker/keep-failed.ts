@@ -1,5 +1,6 @@
 /** Deletes the failed items beyond a worker's `keepFailed`. Their names sort by the time of failure. */
-import { OperationAbandonedError } from '@quorate/peer'
+import { OperationAbandonedError, type RealTimer } from '@quorate/peer'
+import { JobReporter } from '../../jobs/reporter.ts'
 import { capacityRetryMs, isRefusal } from '../../keys/outcomes.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
 import { jobsOf } from '../../peer/jobs.ts'
@@ -10,6 +11,7 @@ import type { QueueKeys, StoredItem } from '../keys.ts'
 import { timeOf } from '../labels.ts'
 import { deleteItem, isConflict, maxSteps } from '../steps.ts'
 import type { KeepFailed } from './options.ts'
+import type { WorkerDefinition } from './runner.ts'
 
 /** A worker fails at most this many items in one round trip, so the deletions keep up with it. */
 const maxItemsInFlight = 1_000
@@ -17,10 +19,11 @@ const maxItemsInFlight = 1_000
 /** A long wait reads the wall clock this often, because it may be set meanwhile. */
 const maxSleepMs = 3_600_000
 
+const warningPauseMs = 60_000
+
 /** Runs until `signal` aborts or the peer stops. Never rejects. */
-export async function keepTrimming(
-  peer: KeyPeer,
-  keys: QueueKeys,
+export async function keepTrimming<T>(
+  { peer, keys, name }: WorkerDefinition<T>,
   keep: KeepFailed,
   signal: AbortSignal,
 ): Promise<void> {
@@ -32,10 +35,13 @@ export async function keepTrimming(
   // The deletion of a failed item has up to three steps.
   let perTransaction = Math.floor(maxSteps / 3)
   let hasWarned = false
+  using deletions = deletionWarnings(peer, name, keep)
   const deleteAll = async (items: readonly StoredItem[]) => {
+    const expiredUntil = clock.now() - (keep.ms ?? Number.POSITIVE_INFINITY)
     const transaction = state.transaction()
     for (const item of items) deleteItem(transaction, keys, item)
     await transaction.commit({ signal })
+    deletions.add(items.filter((item) => timeOf(item.name) > expiredUntil).length)
   }
   while (!isOver()) {
     try {
@@ -59,6 +65,36 @@ export async function keepTrimming(
       }
       await waiter.wait({ afterMs: capacityRetryMs })
     }
+  }
+}
+
+/** Warns of the items that `count` has deleted: at once, and then with their sum after each pause. */
+function deletionWarnings(
+  peer: KeyPeer,
+  name: string,
+  keep: KeepFailed,
+): Disposable & { readonly add: (count: number) => void } {
+  const { time } = jobsOf(peer)
+  let count = 0
+  let pause: RealTimer | undefined
+  const report = () => {
+    time.clearTimeout(pause)
+    pause = undefined
+    if (count === 0) return
+    const text = `deleted ${count} failed item${count === 1 ? '' : 's'} beyond keepFailed.count (${keep.count}); to keep them for a retry, limit their age with keepFailed.ms instead`
+    new JobReporter(peer, 'queue', name).warn(text, { count })
+    count = 0
+    pause = time.setTimeout(report, warningPauseMs)
+  }
+  return {
+    add(more) {
+      count += more
+      if (pause === undefined) report()
+    },
+    [Symbol.dispose]() {
+      report()
+      time.clearTimeout(pause)
+    },
   }
 }
 

@@ -96,8 +96,9 @@ export class LostAttempts {
         const failed = this.#givenUp(item)
         if (failed === undefined) return true
         const attempts = Math.max(0, labelOf(failed.name).attempts - 1)
+        const crashes = Math.max(0, attempts - label.attempts)
         const choose = () => [this.#keys.item('failed', failed.name) ?? []].flat()
-        await requeue(state, this.#keys, { choose, attempts })
+        await requeue(state, this.#keys, { choose, attempts, crashes })
         return true
       }
       const recorded = this.#keys.recordedAttempts(item.name) ?? 0

@@ -3,6 +3,7 @@
 import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/stateless'
 import { requireWhole } from '../../arguments.ts'
 import { policies } from '../../jobs/policy.ts'
+import type { Label } from '../labels.ts'
 
 /** One attempt at an item. */
 export interface QueueJob<T = Uint8Array> {
@@ -35,7 +36,7 @@ export interface FailedAttempt {
 
 /** Limits on a queue's failed items. An item is deleted as soon as it is beyond either. */
 export interface KeepFailed {
-  /** How many of the newest to keep. @default no limit */
+  /** How many of the newest to keep. The worker warns when this deletes items. @default no limit */
   readonly count?: number | undefined
   /** How long to keep an item after its failure. @default no limit */
   readonly ms?: number | undefined
@@ -46,6 +47,11 @@ export interface ProcessOptions {
   readonly concurrency?: number | undefined
   /** How often an item is tried before it is kept as failed, up to 1,000. @default 3 */
   readonly attempts?: number | undefined
+  /**
+   * Keeps an item as failed after this many attempts in a row without a result, up to 1,000: its
+   * process crashed, stalled or stopped. Refunded attempts do not count. @default no limit
+   */
+  readonly maxCrashes?: number | undefined
   /**
    * The delay before the second attempt. It doubles with each further one, up to an hour. A function
    * returns the delay after each failed attempt but the last, or false to keep the item as failed now.
@@ -61,6 +67,7 @@ export interface ProcessOptions {
 export interface WorkerSettings {
   readonly concurrency: number
   readonly attempts: number
+  readonly maxCrashes: number | undefined
   readonly backoffMs: NonNullable<ProcessOptions['backoffMs']>
   readonly keepFailed: KeepFailed | undefined
   readonly timeoutMs: number | undefined
@@ -73,18 +80,28 @@ export function checkedSettings(handler: unknown, options: ProcessOptions): Work
   requireFields(undefined, options, [
     'concurrency',
     'attempts',
+    'maxCrashes',
     'backoffMs',
     'timeoutMs',
     'keepFailed',
   ])
-  const { concurrency = 1, attempts = 3, timeoutMs } = options
+  const { concurrency = 1, attempts = 3, maxCrashes, timeoutMs } = options
   const { backoffMs = policies.queue.backoff.firstMs } = options
   requireWhole('concurrency', concurrency, 1, 1_000)
   requireWhole('attempts', attempts, 1, 1_000)
+  if (maxCrashes !== undefined) requireWhole('maxCrashes', maxCrashes, 1, 1_000)
   if (typeof backoffMs !== 'function') requireWhole('backoffMs', backoffMs, 0, maxTimerMs)
   if (timeoutMs !== undefined) requireWhole('timeoutMs', timeoutMs, 1, maxTimerMs)
   const keepFailed = options.keepFailed === undefined ? undefined : checkedKeep(options.keepFailed)
-  return { concurrency, attempts, backoffMs, timeoutMs, keepFailed }
+  return { concurrency, attempts, maxCrashes, backoffMs, timeoutMs, keepFailed }
+}
+
+/**
+ * The number of the item's last attempt, unless an attempt until then has a result. A result moves
+ * the item to a new key, so only attempts beyond its label's count toward `maxCrashes`.
+ */
+export function lastAttemptOf({ attempts, maxCrashes }: WorkerSettings, label: Label): number {
+  return Math.min(attempts, label.attempts + (maxCrashes ?? attempts))
 }
 
 function checkedKeep(keep: KeepFailed): KeepFailed {

@@ -14,7 +14,7 @@ import { holdOf } from '../put/own-id.ts'
 import { type ItemClaim, interruptedPlace } from './claim.ts'
 import { grantOf, jobOf } from './job.ts'
 import type { Loss, LostAttempts } from './lost-attempts.ts'
-import type { QueueHandler, WorkerSettings } from './options.ts'
+import { lastAttemptOf, type QueueHandler, type WorkerSettings } from './options.ts'
 import type { ResultWriter } from './results.ts'
 import { retryDelayOf } from './retry-delay.ts'
 
@@ -53,7 +53,7 @@ export class ItemRunner<T> {
     const { peer, name, keys, decode, handler, settings } = this.#definition
     const { item, label, used } = claim.candidate
     const isReplaced = keys.successorOf(item.name) !== undefined
-    if (isReplaced || used >= settings.attempts) {
+    if (isReplaced || used >= lastAttemptOf(settings, label)) {
       freeSlot()
       return void (await (isReplaced ? this.#results.handOver(claim) : this.#failUntried(claim)))
     }
@@ -81,6 +81,9 @@ export class ItemRunner<T> {
     ).ended
     if (ending.cause === 'lost') this.#onLost(claim, loss, ending.error)
     const recording = ending.cause !== 'lost' && this.#record(claim, ending)
+    // Only a completion precedes the next claim. That item may crash the process, and a failure that
+    // was not stored by then would count as one more crash.
+    if (ending.cause !== 'returned' && used > label.attempts) await recording
     freeSlot()
     if (!(await recording) && ending.cause === 'returned') this.#onUnrecorded(claim)
     this.#reporter.publish(ending, ending.cause === 'timeout')
@@ -135,8 +138,9 @@ export class ItemRunner<T> {
 
   /** Another worker would give the item up too, but could not say why. */
   #failIfStalled(claim: ItemClaim, loss: Loss): void {
-    const attempt = claim.candidate.used + 1
-    if (loss.cause !== 'stall' || attempt < this.#definition.settings.attempts) return
+    const { used, label } = claim.candidate
+    const attempt = used + 1
+    if (loss.cause !== 'stall' || attempt < lastAttemptOf(this.#definition.settings, label)) return
     const error = `the worker lost its session during attempt ${attempt}${explanationOf(loss)}`
     void this.#lost.fail(claim, error).then((hasMoved) => {
       if (hasMoved) this.#reportFailed(claim, attempt, error)
@@ -146,9 +150,11 @@ export class ItemRunner<T> {
   /** The item has no attempt left, but its last worker did not mark it as failed. */
   async #failUntried(claim: ItemClaim): Promise<void> {
     const { item, used, label } = claim.candidate
+    const { attempts, maxCrashes } = this.#definition.settings
+    const limit = used < attempts ? `; the item has reached maxCrashes: ${maxCrashes}` : ''
     const error =
       used > label.attempts
-        ? `the worker crashed, stopped or lost its session during attempt ${used}`
+        ? `the worker crashed, stopped or lost its session during attempt ${used}${limit}`
         : `attempt ${used} failed on a worker that allows more attempts`
     const placeAt = (nowMs: number) => interruptedPlace(item, used, nowMs)
     if (await this.#results.fail(claim, placeAt, error)) this.#reportFailed(claim, used, error)

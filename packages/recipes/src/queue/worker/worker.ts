@@ -30,6 +30,7 @@ import { CrashGate } from './crash-gate.ts'
 import { keepTrimming } from './keep-failed.ts'
 import { WorkerLine } from './line.ts'
 import { LostAttempts } from './lost-attempts.ts'
+import { lastAttemptOf } from './options.ts'
 import { ResultWriter } from './results.ts'
 import { stayOnRoster } from './roster.ts'
 import { ItemRunner, type WorkerDefinition } from './runner.ts'
@@ -103,12 +104,7 @@ class WorkerLoop<T> {
     const { peer, keys, settings } = definition
     const { wake } = this.#waiter
     this.#lost = new LostAttempts(peer, keys, wake)
-    this.#gate = new CrashGate({
-      state: peer.state,
-      jobs: this.#jobs,
-      attempts: settings.attempts,
-      wake,
-    })
+    this.#gate = new CrashGate({ state: peer.state, jobs: this.#jobs, settings, wake })
     this.#runner = new ItemRunner(definition, this.#results, this.#lost, this.#reporter)
     this.#line = new WorkerLine(definition.peer.state, definition.keys.workers)
     this.#freeSlots = definition.settings.concurrency
@@ -123,7 +119,8 @@ class WorkerLoop<T> {
     onAbort(this.#stopping.signal, this.#waiter.wake)
     const { signal } = this.#stopping
     const promoting = keepPromoting(peer, keys, signal)
-    const trimming = settings.keepFailed && keepTrimming(peer, keys, settings.keepFailed, signal)
+    const trimming =
+      settings.keepFailed && keepTrimming(this.#definition, settings.keepFailed, signal)
     // The tools judge a handler's timeout by the time of its claim.
     if (settings.timeoutMs !== undefined) void dueClockOf(peer).settle()
     void stayOnRoster(this.#definition, signal)
@@ -251,7 +248,7 @@ class WorkerLoop<T> {
    * one of them at a time for the last attempt, so that the others do not fail with it.
    */
   #isSuspect({ used, label }: FreeItem): boolean {
-    return used > label.attempts && used === this.#definition.settings.attempts - 1
+    return used > label.attempts && used === lastAttemptOf(this.#definition.settings, label) - 1
   }
 
   /** Returns this worker's share of the free items. */
@@ -275,11 +272,11 @@ class WorkerLoop<T> {
     const { peer, settings } = this.#definition
     const isStoreFull = this.#isStoreFull
     const itemsPerTransaction = isStoreFull ? 1 : this.#itemsPerTransaction
-    const { attempts, timeoutMs = null } = settings
+    const { timeoutMs = null } = settings
     const startedAt = Math.floor(dueClockOf(peer).now())
     const description = encodeJson({ peer: { id: peer.id, name: peer.name }, startedAt, timeoutMs })
     const onLate = (claim: ItemClaim) => this.#undo(claim)
-    const request = { candidates, attempts, itemsPerTransaction, isStoreFull, description, onLate }
+    const request = { candidates, settings, itemsPerTransaction, isStoreFull, description, onLate }
     this.#lost.watchSession()
     const end = this.#jobs.begin(this.#title)
     this.#results.flush()
@@ -312,7 +309,8 @@ class WorkerLoop<T> {
 
   /** Frees the item of a claim whose handler never started. */
   #undo(claim: ItemClaim): void {
-    const hasCounted = claim.candidate.used < this.#definition.settings.attempts
+    const { used, label } = claim.candidate
+    const hasCounted = used < lastAttemptOf(this.#definition.settings, label)
     if (!hasCounted || this.#lost.lossOf(claim).cause !== 'outage') return claim.undo()
     void this.#lost.refund(claim).then(() => claim.abandon())
   }

@@ -8,7 +8,7 @@ import {
   type StartedAttempt,
   startAttempt,
 } from '../../jobs/attempt.ts'
-import { messageOf } from '../../warning.ts'
+import { messageWithCauses } from '../../warning.ts'
 import type { ScheduleContext } from '../context.ts'
 import type { HistoryEntry } from '../history.ts'
 import type { StoredRun } from '../keys.ts'
@@ -55,7 +55,7 @@ export function startJob(
 export function historyEntryOf(run: StoredRun, end: AttemptEnd): HistoryEntry {
   const { at, attempt, peer, isTriggered } = run
   const { outcome } = end
-  const error = outcome === 'succeeded' ? undefined : messageOf(end.error)
+  const error = outcome === 'succeeded' ? undefined : messageWithCauses(end.error)
   const durationMs = Math.round(end.durationMs)
   return { at, outcome, error, durationMs, peer, attempt, count: 1, isTriggered }
 }

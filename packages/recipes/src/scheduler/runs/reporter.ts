@@ -40,6 +40,11 @@ export class ScheduleReporter extends JobReporter<'schedule'> {
     this.warn(text, { at: iso(at), attempt, ...cause })
   }
 
+  givenUp(at: number, maxCrashes: number | undefined): void {
+    const why = `its interrupted attempts in a row have reached maxCrashes: ${maxCrashes}`
+    this.warn(`, the run that was due at ${iso(at)} is given up, because ${why}`, { at: iso(at) })
+  }
+
   /** `spanMs` is about how long the schedule has been, or will be, without a run. */
   skipped({ first, count }: Counted, spanMs: number, reason: string): void {
     const before = this.#unmentioned ?? { first, count: 0 }

@@ -75,7 +75,8 @@ export class OccurrenceRunner {
     // An earlier release ignores the key, and may have run later occurrences since.
     const isLatest = readRecord(this.#context).last === run.last
     if (run.retryAt !== undefined) {
-      if (isLatest && run.attempt < attempts) return await this.#repeat(run)
+      if (isLatest && run.attempt < attempts && !this.#hasCrashedOut(run))
+        return await this.#repeat(run)
       await store.writeRun({ run: undefined })
       return undefined
     }
@@ -165,11 +166,12 @@ export class OccurrenceRunner {
     entry: HistoryEntry,
     mayRepeat: boolean,
   ): Promise<StoredRun | undefined> {
-    const { attempts, clock, reporter } = this.#context
+    const { attempts, maxCrashes, clock, reporter } = this.#context
     const { held, store } = this.#leading
-    const isRepeated = mayRepeat && entry.outcome !== 'succeeded' && run.attempt < attempts
+    const hasAttempts = mayRepeat && entry.outcome !== 'succeeded' && run.attempt < attempts
+    const isGivenUp = hasAttempts && entry.outcome === 'interrupted' && this.#hasCrashedOut(run)
     const delayMs = entry.outcome === 'failed' ? this.#backoffMs(run.attempt) : 0
-    const retry = isRepeated ? { ...run, retryAt: clock.now() + delayMs } : undefined
+    const retry = hasAttempts && !isGivenUp ? { ...run, retryAt: clock.now() + delayMs } : undefined
     for (;;) {
       try {
         await store.writeRun({ run: retry, entry })
@@ -182,7 +184,22 @@ export class OccurrenceRunner {
     }
     // Two leaders may know of one interruption, but only one records it.
     if (entry.outcome === 'interrupted') reporter.publish(entry)
+    if (isGivenUp) reporter.givenUp(run.at, maxCrashes)
     return retry
+  }
+
+  /**
+   * Whether the run's attempts since its last failed one have reached `maxCrashes`. They were all
+   * interrupted. If the history has dropped that failure, all attempts count, so crashes stay bounded.
+   */
+  #hasCrashedOut({ at, isTriggered, attempt }: StoredRun): boolean {
+    const { maxCrashes } = this.#context
+    if (maxCrashes === undefined) return false
+    const { entries } = this.#leading.store.readHistory()
+    const failed = entries.find(
+      (one) => one.outcome === 'failed' && one.at === at && one.isTriggered === isTriggered,
+    )
+    return attempt - (failed?.attempt ?? 0) >= maxCrashes
   }
 
   /** Gives a job that has timed out some time to end, so that the next run does not overlap it. */

@@ -56,6 +56,16 @@ describe("a schedule's runs", function () {
     assert.deepEqual(events, [{ ...event, durationMs, isTimeout: false, count: 1 }])
   })
 
+  it('name the causes of their error in the history', async () => {
+    await using logged = await loggedCluster({ size: 1 })
+    const { cluster, peers } = logged
+    const cause = new AggregateError([new Error('connect ECONNREFUSED ::1:5432')])
+    const run = () => Promise.reject(new Error('Failed query', { cause }))
+    const job = scheduler(peers[0], 'job', { schedule: hourly, run })
+    await cluster.advance(1.5 * hourMs)
+    assert.match((await job.history())[0]?.error ?? '', /^Failed query: .*ECONNREFUSED ::1:5432$/)
+  })
+
   it('keep the history within its bounds, whatever they throw', async () => {
     await using logged = await loggedCluster({ size: 1 })
     const { cluster, peers } = logged
