@@ -188,6 +188,29 @@ describe('quorate backup and restore', function () {
     assert.deepEqual(seen, [...ids, 'due'])
   })
 
+  for (const flags of [[], ['--keys-only']]) {
+    it(`restores a pause before the items, and replaces it after them, with [${flags}]`, async () => {
+      const [old, next] = [await cluster(), await cluster()]
+      const [source, target] = [queue(old, 'jobs').text, queue(next, 'jobs').text]
+      const empty = join(folder, 'empty')
+      await succeed(old, 'backup', empty)
+      await source.pause()
+      await Promise.all(Array.from({ length: 1_500 }, (_, i) => source.put(`${i}`)))
+      await succeed(old, 'backup', file)
+      const seen: string[] = []
+      await using _worker = target.process(({ value }) => seen.push(value), { concurrency: 100 })
+      await succeed(next, 'restore', file, ...flags)
+      assert.deepEqual(
+        [await target.tryTake(), (await target.counts()).waiting],
+        [undefined, 1_500],
+      )
+      await succeed(next, 'restore', empty, '--replace', ...flags)
+      await target.put('new')
+      await until('the worker goes on', () => seen.length > 0)
+      assert.deepEqual(seen, ['new'])
+    })
+  }
+
   // The command of 0.2.0 wrote the file. Never regenerate it with later code.
   it('restores a file of format 1 that 0.2.0 wrote', async () => {
     const peer = await cluster()

@@ -75,8 +75,13 @@ export function* planRestore(backup: Omit<Backup, 'header'>, target: Target): Sl
     throw refusal(`the keys need ${sizes}; raise storeBytes with \`quorate reconfigure\``)
   }
   const obsolete = yield* filtered(existing, (key) => !isKept(key))
-  return obsolete.map(({ path }) => path).reverse()
+  const deepestFirst = obsolete.map(({ path }) => path).reverse()
+  const others = yield* filtered(deepestFirst, (path) => !pausePath.test(path))
+  return others.concat(yield* filtered(deepestFirst, (path) => pausePath.test(path)))
 }
+
+/** A queue's pause is deleted last, or its workers would start the items that are about to be deleted. */
+const pausePath = /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/paused$/
 
 /** Says which of the cluster's keys the restore loses; undefined if it loses none. */
 export function* replacementOf(backup: Contents, target: Scoped): Sliced<string | undefined> {

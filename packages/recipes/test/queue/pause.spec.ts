@@ -2,7 +2,9 @@
 import assert from 'node:assert/strict'
 import { queue, queueNames } from '@quorate/recipes'
 import { queueStatus } from '@quorate/recipes/internal'
+import { SimulatedCluster } from '../support/cluster.ts'
 import { fails, manual, none, Queues } from '../support/queues.ts'
+import { withSimulatedJobs } from '../support/simulated-jobs.ts'
 
 describe('a paused queue', function () {
   this.timeout(60_000)
@@ -102,6 +104,29 @@ describe('a paused queue', function () {
       )
       await queue(q.peer(0), name).json.resume()
     }
+  })
+
+  it('stays paused through a restart of all replicas', async () => {
+    const cluster = new SimulatedCluster(1, 3)
+    const seen = []
+    const startAll = async () => {
+      const runs = cluster.members.map((member) => member.start())
+      const queues = runs.map(
+        (run) => queue(withSimulatedJobs(run.peer, run, cluster), 'jobs').text,
+      )
+      for (const [i, { process }] of runs.entries())
+        process.arrive('stream', () => queues[i].process(({ value }) => seen.push(value)))
+      await cluster.until('it is ready', () => runs.every(({ peer }) => peer.state.session.isHeld))
+      return (call) => runs[0].process.arrive('stream', () => void call(queues[0]))
+    }
+    ;(await startAll())((jobs) => jobs.pause().then(() => jobs.put('a')))
+    await cluster.run(1_000)
+    for (const member of cluster.members) member.crash()
+    const call = await startAll()
+    await cluster.run(10_000)
+    assert.deepEqual(seen, [])
+    call((jobs) => jobs.resume())
+    await cluster.until('the item runs', () => seen.length === 1)
   })
 
   it('is resumed and drained in a full store', async () => {
