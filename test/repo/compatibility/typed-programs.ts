@@ -15,6 +15,7 @@ const signatures: Partial<Record<Version, readonly Signature[]>> = {
     ['quorate', 'createPeer', 'Q.PeerOptions', 'Promise<Peer>'],
     [recipes, 'barrier', 'Q.RecipePeer, string', 'Q.Barrier'],
     [recipes, 'counter', 'Q.KeyPeer, string, Q.CounterOptions?', 'Q.Counter'],
+    [recipes, 'fencedUpdate', 'Q.FencedUpdate', 'Q.Statement'],
     [recipes, 'leaderElection', 'Q.RecipePeer, string', 'Q.LeaderElection'],
     [recipes, 'readWriteLock', 'Q.RecipePeer, string', 'Q.ReadWriteLock'],
     [recipes, 'scheduler', 'Q.KeyPeer, string, Q.SchedulerOptions', 'Q.Scheduler'],
@@ -128,7 +129,25 @@ start(optionsFromEnv())`
 
 /** Programs for what `derivedTypes` cannot say, such as overloads and type parameters. */
 const written: Partial<Record<Version, Record<string, string>>> = {
-  '0.1.0': starting(['createPeer'], ownOptions),
+  '0.1.0': {
+    ...starting(['createPeer'], ownOptions),
+    statements: `import { DatabaseSync, type SQLInputValue } from 'node:sqlite'
+import { type FencedUpdate, fencedUpdate, type Statement } from '@quorate/recipes'
+declare const update: FencedUpdate
+declare const frozen: readonly unknown[]
+const { text, values } = fencedUpdate(update)
+new DatabaseSync('').prepare(text).run(...(values as SQLInputValue[]))
+export const texts: string[] = values.map((value) => String(value))
+export const copies: [unknown[], readonly unknown[]] = [[...values], values]
+export const own: Statement = { text, values: frozen }
+export const derived: ReturnType<typeof fencedUpdate> = { text, values: frozen }
+export const field: Statement['values'] = frozen
+export interface Named extends Statement { readonly name: string }
+export let changed = fencedUpdate(update)
+changed = own
+export const list = [fencedUpdate(update)]
+list.push(own, ...[update].map(fencedUpdate))`,
+  },
   '0.2.0': {
     lock: `import { type KeyPeer, type Lock, lock, type RecipePeer } from 'quorate/recipes'
 declare const peer: KeyPeer

@@ -18,6 +18,7 @@ const signs = {
   haproxy: /'haproxy'/,
   openssl: /\('openssl'/,
   patroni: /\bbefore\(requirePackages\)/,
+  postgresql: /\bbefore\(requirePackages\)|\bstartPostgres\(/,
   prometheus: /'promtool'/,
   spin: /'spin'/,
   strace: /'strace'/,
