@@ -255,6 +255,33 @@ tests:
           - exp_labels: { severity: warning, quorate_cluster: orders, name: mail }
             exp_annotations:
               summary: "mail has items with no attempt left. Fix the cause, then retry or remove them."
+  - name: a paused queue is not stalled, and is reported after an hour if items wait
+    interval: 1m
+    input_series:
+      - series: quorate_queue_items{quorate_cluster="orders", quorate_peer="a", name="mail", state="waiting"}
+        values: 5+1x90
+      - series: quorate_queue_paused{quorate_cluster="orders", quorate_peer="a", name="mail"}
+        values: 1x65 0x25
+      - series: quorate_queue_items{quorate_cluster="orders", quorate_peer="a", name="empty", state="waiting"}
+        values: 0x90
+      - series: quorate_queue_paused{quorate_cluster="orders", quorate_peer="a", name="empty"}
+        values: 1x90
+    alert_rule_test:
+      - { alertname: QuorateQueueStalled, eval_time: 62m, exp_alerts: [] }
+      - { alertname: QuorateQueuePaused, eval_time: 50m, exp_alerts: [] }
+      - alertname: QuorateQueuePaused
+        eval_time: 62m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: mail }
+            exp_annotations:
+              summary: "mail is paused, and items have waited for an hour. Resume it before they fill the store."
+      - { alertname: QuorateQueuePaused, eval_time: 70m, exp_alerts: [] }
+      - alertname: QuorateQueueStalled
+        eval_time: 85m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: mail }
+            exp_annotations:
+              summary: "Items wait in mail, and none finishes. Check that its workers run and do not hang."
   - name: shards move briefly, and later have no owner
     interval: 1m
     input_series:

@@ -130,10 +130,19 @@ groups:
           max by (quorate_cluster, name) (quorate_queue_items{state="waiting"}) > 0
           unless sum by (quorate_cluster, name) (increase(quorate_job_runs_total{kind="queue"}[5m])) > 0
           unless max by (quorate_cluster, name) (delta(quorate_queue_items{state="waiting"}[5m]) < 0)
+          unless max by (quorate_cluster, name) (quorate_queue_paused) == 1
         for: 15m
         labels: { severity: warning }
         annotations:
           summary: "Items wait in {{ $labels.name }}, and none finishes. Check that its workers run and do not hang."
+      - alert: QuorateQueuePaused
+        expr: |
+          max by (quorate_cluster, name) (quorate_queue_items{state="waiting"}) > 0
+          and max by (quorate_cluster, name) (quorate_queue_paused) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.name }} is paused, and items have waited for an hour. Resume it before they fill the store."
       - alert: QuorateShardsUnowned
         expr: min by (quorate_cluster, name) (quorate_shards{owner="none"}) > 0
         for: 5m

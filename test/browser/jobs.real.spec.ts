@@ -74,6 +74,20 @@ describe('Jobs in the dashboard, in a browser', function () {
     assert.deepEqual(await queue(peer, 'mail').counts(), counts)
   })
 
+  it('shows a pause in the overview, the list and the queue, and no missing worker', async () => {
+    await queue(peer, 'mail').pause()
+    const page = await open(`${server.url}#token=${token}`)
+    await page.getByRole('link', { name: 'mail paused' }).click()
+    await page.getByText('The queue is paused').waitFor()
+    assert.equal(await page.getByText('No worker').count(), 0)
+    await page.goto(`${server.url}#queues`)
+    const badge = page.getByRole('row', { name: /mail/ }).getByRole('link', { name: 'paused' })
+    await badge.waitFor()
+    await queue(peer, 'mail').resume()
+    await badge.waitFor({ state: 'detached' })
+    await page.context().close()
+  })
+
   it('lists the workers and the items of every state, and names a hung handler', async () => {
     const page = await open(`${server.url}#token=${token}`, {
       viewport: { width: 1280, height: 1100 },

@@ -107,6 +107,20 @@ describe('The metrics of jobs', function () {
     await become('1,0,1').finally(hang.resolve)
   })
 
+  it('show a pause, during which no queue lacks a worker', async () => {
+    const items = queue(peer, 'mail').text
+    const gaugesAfter = async (change) => {
+      await change
+      await other.state.sync()
+      await read('queue_lacks_worker')
+      await cluster.advance(5_000)
+      return [await read('queue_paused'), await read('queue_lacks_worker')].join(' ')
+    }
+    assert.equal(await gaugesAfter(items.put('a')), '0,0 1,1')
+    assert.equal(await gaugesAfter(items.pause()), '1,1 0,0')
+    assert.equal(await gaugesAfter(items.resume()), '0,0 1,1')
+  })
+
   it('show whose the shards are', async () => {
     await shareShards(cluster.peers, 'tenants', 12)
     assert.deepEqual(await read('shards', 'tenants', peer.name), [4, 8, 0])

@@ -1,9 +1,10 @@
 /** `quorate doctor` names the two ends of a path that a firewall blocks, although the cluster works. */
 import assert from 'node:assert/strict'
 import { onTcpAlone } from '@quorate/test-support/each-transport'
+import { until } from '@quorate/test-support/until'
 import { startBehind } from '../integration/command/run.ts'
 import { ofLoad, outcomeOf, problemOf } from '../integration/doctor/doctor.ts'
-import { Hosts, inspected, secret } from './hosts.ts'
+import { Hosts, inspected, longMs, secret } from './hosts.ts'
 
 /** The host of the command. */
 const operator = 4
@@ -13,7 +14,7 @@ onTcpAlone('quorate doctor behind firewalls', 'QUIC itself uses datagrams', func
   let hosts: Hosts
 
   before(async () => {
-    hosts = new Hosts(operator)
+    hosts = new Hosts(operator, { hasLifelines: true })
     await hosts.gather([1, 2, 3].map((number) => hosts.start(number, 3)))
   })
 
@@ -74,5 +75,20 @@ onTcpAlone('quorate doctor behind firewalls', 'QUIC itself uses datagrams', func
       /allow TCP .*10\.77\.0\.2:7400 and 10\.77\.0\.3:7400/,
     )
     assert.equal(outcome.code, 7)
+  })
+
+  it('names only the missing voter after its machine has died, and still finds a firewall', async () => {
+    const [first, second, third] = hosts.peers
+    await hosts.together()
+    hosts.lan.unplug(3)
+    await third.kill()
+    const isUncovered = async () =>
+      (await inspected(first)).lifelines.members.every(({ isCovered }) => !isCovered)
+    await until('the survivors say that their lifelines do not work', isUncovered, longMs)
+    const outcome = await doctor()
+    problemOf(outcome, 'tolerance', [third.name])
+    assert.deepEqual([outcome.code, outcome.problems.length, outcome.unchecked], [7, 1, []])
+    hosts.lan.blockDatagrams([1], [2])
+    problemOf(await doctor(), 'udp', [first.name, second.name])
   })
 })

@@ -56,6 +56,7 @@ export const joinedMs = 5_000
 interface HostsOptions extends LanOptions {
   /** Whether the peers list the LAN in `trustedSubnets`. @default false */
   readonly isTrusted?: boolean
+  readonly hasLifelines?: boolean
 }
 
 export class Hosts {
@@ -64,12 +65,14 @@ export class Hosts {
   readonly #cluster = uniqueCluster('hosts')
   readonly #isOneNetwork: boolean
   readonly #isTrusted: boolean
+  readonly #hasLifelines: boolean
   #written = 0
 
   constructor(size: number, options: HostsOptions = {}) {
     this.lan = new Lan(size, options)
     this.#isOneNetwork = options.isOneNetwork ?? true
     this.#isTrusted = options.isTrusted ?? false
+    this.#hasLifelines = options.hasLifelines ?? false
   }
 
   /**
@@ -168,6 +171,7 @@ export class Hosts {
       ...(this.#isTrusted && {
         crashEvidence: { trustedSubnets: [`${this.lan.addressOf(0)}/24`] },
       }),
+      ...(this.#hasLifelines && { crashEvidence: 'lifelines' }),
       ...(expect === undefined ? {} : { bootstrap: { expect } }),
       ...options,
     }

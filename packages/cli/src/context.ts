@@ -25,6 +25,7 @@ import { isPresent, membersOf } from './connection/roles.ts'
 import { pause, withDeadline } from './deadline.ts'
 import { exitCodes, Failure } from './failure.ts'
 import { Interrupts } from './interrupts.ts'
+import { type CommandLine, commandLineOf } from './terminal/command-line.ts'
 import { stderrLogger } from './terminal/logger.ts'
 import { Output } from './terminal/output.ts'
 
@@ -41,11 +42,13 @@ export class CommandContext {
   readonly interrupts = new Interrupts()
   /** The exit code, if the command does not throw. */
   exitCode = 0
+  readonly commandLine: CommandLine
   readonly #program: Command
   #observer: Peer | undefined
 
   constructor(program: Command) {
     this.#program = program
+    this.commandLine = commandLineOf(program)
   }
 
   get flags(): SharedFlags {

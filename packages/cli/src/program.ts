@@ -41,6 +41,7 @@ const sections = [
 /** Resolves with the exit code, once all output is written. */
 export async function run(args: readonly string[]): Promise<number> {
   const program = new Command('quorate')
+  addSharedFlags(program)
   const context = new CommandContext(program)
   define(program, context, args)
   cleanVariables(program)
@@ -100,7 +101,6 @@ function define(program: Command, context: CommandContext, args: readonly string
       ),
     )
     .addHelpText('after', exitCodeHelp)
-  addSharedFlags(program)
   for (const [heading, adders] of sections) {
     program.commandsGroup(heading)
     for (const add of adders) add(program, context)

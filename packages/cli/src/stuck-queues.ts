@@ -3,6 +3,7 @@ import { idleAfterMs, Pacer, type QueueFacts, queueFacts, type ReplicaView } fro
 import { unlessAborted } from '@quorate/peer/internal'
 import { pause } from './deadline.ts'
 import { hasCode } from './failure.ts'
+import type { CommandLine } from './terminal/command-line.ts'
 import { counted, shortened, shownDuration } from './terminal/text.ts'
 
 export type QueueWarning = Warning & { readonly queue: string }
@@ -10,6 +11,8 @@ export type QueueWarning = Warning & { readonly queue: string }
 export interface Warning {
   readonly warning: string
   readonly remedy: string
+  /** The command that applies the remedy. */
+  readonly command?: string
 }
 
 const maxNamedItems = 3
@@ -25,37 +28,46 @@ export async function watchQueues(
   signal: AbortSignal,
   refresh?: () => Promise<boolean>,
 ): Promise<QueueFacts[]> {
-  const first = await readQueues(view, names, signal)
+  const read = () => readEach(names, signal, (name) => queueFacts(view, name))
+  const first = await read()
   if (!first.some(({ isUndecided }) => isUndecided)) return first
   await unlessAborted(pause(idleAfterMs + marginMs), signal)
   if ((await refresh?.()) === false) return first
-  return await readQueues(view, names, signal)
+  return await read()
 }
 
-async function readQueues(
-  view: ReplicaView,
-  names: readonly string[],
+/** Reads many queues or schedules without blocking the command's peer. */
+export async function readEach<Job, Facts>(
+  jobs: readonly Job[],
   signal: AbortSignal,
-): Promise<QueueFacts[]> {
+  read: (job: Job) => Facts,
+): Promise<Facts[]> {
   const pacer = new Pacer()
-  const queues: QueueFacts[] = []
-  for (const name of names) {
+  const all: Facts[] = []
+  for (const job of jobs) {
     await pacer.pace(signal)
     try {
-      queues.push(queueFacts(view, name))
+      all.push(read(job))
     } catch (error) {
       // Other code may have written a key whose name is too long for the recipe.
       if (!hasCode(error, 'ERR_QUORATE_PATH')) throw error
     }
   }
-  return queues
+  return all
 }
 
-export function warningsOf(facts: QueueFacts, nowMs: number): QueueWarning[] {
+export function warningsOf(facts: QueueFacts, nowMs: number, line: CommandLine): QueueWarning[] {
   return [
+    ...(facts.isPaused && facts.waiting > 0 ? [paused(facts, line)] : []),
     ...(facts.lacksWorker ? [noWorker(facts)] : []),
     ...(facts.overdue.length > 0 ? [hungHandlers(facts, nowMs)] : []),
   ]
+}
+
+function paused({ name, waiting }: QueueFacts, line: CommandLine): QueueWarning {
+  const warning = `the queue ${name} is paused, and has ${counted(waiting, 'waiting item')}`
+  const command = line('queues', name, '--resume')
+  return { queue: name, warning, remedy: 'resume it when its items can run', command }
 }
 
 function noWorker({ name, waiting }: QueueFacts): QueueWarning {
@@ -82,12 +94,15 @@ function hungHandlers({ name, overdue }: QueueFacts, nowMs: number): QueueWarnin
   }
 }
 
+const fixLines = ({ remedy, command }: Warning) =>
+  command ? [`  Fix: ${remedy}:`, `    ${command}`] : [`  Fix: ${remedy}.`]
+
 export function warningLines(warnings: readonly Warning[]): string[] {
   const more = warnings.length - maxShownWarnings
   return [
     ...warnings
       .slice(0, maxShownWarnings)
-      .flatMap(({ warning, remedy }) => ['', `Warning: ${warning}.`, `  Fix: ${remedy}.`]),
+      .flatMap((one) => ['', `Warning: ${one.warning}.`, ...fixLines(one)]),
     ...(more > 0 ? ['', `and ${more} more; see \`quorate doctor --json\``] : []),
   ]
 }

@@ -3,7 +3,11 @@ import { digestOfZone } from '@quorate/cluster'
 import { zoneWarnings } from '../src/doctor/zones.ts'
 
 /** A letter is a peer in that zone, and a dot one without. A capital has no `bootstrap`. Voters in `missing` do not run. */
-function warningsOf(voters, learners = '', { missing = '', expect, tagsOf = () => ({}) } = {}) {
+function warningsOf(
+  voters,
+  learners = '',
+  { missing = '', areMissingNamed, expect, tagsOf = () => ({}) } = {},
+) {
   const peers = [...voters, ...learners].map((letter, i) => {
     const zone = letter === '.' ? undefined : letter.toLowerCase()
     const claimsVote = letter === letter.toLowerCase()
@@ -19,7 +23,7 @@ function warningsOf(voters, learners = '', { missing = '', expect, tagsOf = () =
     ...[...missing].map((name) => ({ id: name, name, isMissing: true })),
   ]
   const latest = { role: 'leader', clusterId: 'c', epoch: 1, voters: all }
-  return zoneWarnings({ peers, latest, hasLeader: true })
+  return zoneWarnings({ peers, latest, hasLeader: true }, areMissingNamed)
 }
 
 const remedyOf = (...args) => warningsOf(...args)[0].remedy
@@ -106,5 +110,11 @@ describe("doctor's warning about zones", () => {
     assert.match(warning, /zone a \(2 of 5 voters: p0, p1\) or of zone b /)
     assert.equal(remedy, 'restore the missing voters (x)')
     assert.deepEqual(warningsOf('a', '', { missing: 'xy' }), [])
+  })
+
+  it('does not repeat a problem about missing voters, unless a zone is crowded without them', () => {
+    const named = { missing: 'x', areMissingNamed: true }
+    assert.deepEqual(warningsOf('aabb', '', named), [])
+    assert.equal(warningsOf('aaab', '', named).length, 1)
   })
 })

@@ -217,7 +217,8 @@ export interface QueueRow extends JobRow {
   readonly failed: number
   /** The calls of `process`. Callers of `take` and workers of 0.3.0 are not counted. */
   readonly workers: number
-  /** Whether items are waiting with no worker, and none is being taken. */
+  readonly isPaused?: true
+  /** Whether items are waiting with no worker and no pause, and none is being taken. */
   readonly lacksWorker: boolean
   /** How many handlers still run long after their timeout. */
   readonly overdue: number

@@ -68,6 +68,38 @@ describe('The commands for jobs', function () {
     assert.equal(imports.overdue[0].id, 'march\x1b[2J')
   })
 
+  it('list the active items with their holders and ages, up to the limit', async () => {
+    const busy = queue(peer, 'busy').text
+    for (const id of ['first', 'second']) await busy.put(`${id}\x1b[2J`, { id })
+    const hang = Promise.withResolvers<void>()
+    const worker = busy.process(() => hang.promise, { concurrency: 2 })
+    await until('both run', async () => (await busy.counts()).active === 2)
+    const [{ stdout }, { activeItems }] = await Promise.all([
+      run(peer, 'queues', 'busy', '--limit', '1'),
+      json('queues', 'busy'),
+    ]).finally(hang.resolve)
+    await worker.stop()
+    assert.match(stdout, /^ACTIVE ITEM .* FOR\nfirst +1 +first\\u001b\[2J +p1 +\d+s\nand 1 more/m)
+    const held = activeItems.map(({ id, holder }) => `${id} ${holder.name}`)
+    assert.deepEqual(held, ['first p1', 'second p1'])
+    assert(Math.abs(Date.parse(activeItems[0].startedAt) - Date.now()) < 90_000)
+  })
+
+  it('pause and resume a queue, and show the pause in place of a missing worker', async () => {
+    const held = queue(peer, 'held').text
+    await held.put('a')
+    assert.deepEqual(await json('queues', 'held', '--pause'), { name: 'held', isPaused: true })
+    assert.equal(await held.tryTake(), undefined)
+    const [{ stdout }, all] = await Promise.all([run(peer, 'queues', 'held'), json('queues')])
+    assert.match(stdout, /^held +1 +0 +0 +0 +paused$.*is paused, and has 1 waiting item/ms)
+    assert.doesNotMatch(stdout, /no worker/)
+    const counts = { waiting: 1, delayed: 0, active: 0, failed: 0 }
+    const paused = all.filter((one) => 'isPaused' in one)
+    assert.deepEqual(paused, [{ name: 'held', ...counts, isPaused: true }])
+    assert.deepEqual(await json('queues', 'held', '--resume'), { name: 'held', isPaused: false })
+    await (await held.tryTake()).done()
+  })
+
   it("show the cause of an error, and leave no trace in the dashboard's peers or timeline", async () => {
     const crm = queue(peer, 'crm').text
     const error = new TypeError('fetch failed', { cause: new Error('ECONNREFUSED') })
@@ -107,5 +139,8 @@ describe('The commands for jobs', function () {
     assert.equal((await run(peer, 'schedules', 'typo', '--run-now')).code, 4)
     assert.equal((await run(peer, 'schedules', '--run-now')).code, 2)
     assert.equal((await run(peer, 'queues', '--retry-all')).code, 2)
+    assert.equal((await run(peer, 'queues', 'typo', '--pause')).code, 4)
+    for (const flag of ['--resume', '--retry-all', '--stale'])
+      assert.equal((await run(peer, 'queues', 'mail', '--pause', flag)).code, 2)
   })
 })

@@ -4,14 +4,14 @@ import type { CommandContext } from '../context.ts'
 import { checkNames, type Diagnosis } from '../doctor/diagnosis.ts'
 import { linesOf } from '../doctor/lines.ts'
 import { observe } from '../doctor/observe.ts'
-import { findWarnings, leaderWarnings, riskWarnings } from '../doctor/warnings.ts'
+import { jobWarnings, leaderWarnings, riskWarnings } from '../doctor/warnings.ts'
 import { zoneWarnings } from '../doctor/zones.ts'
 import { exitCodes } from '../failure.ts'
 import { examples } from '../help.ts'
 import { OutputClosed } from '../terminal/output.ts'
 
-/** The last three are no checks, because they only warn. */
-const skippable = [...checkNames, 'queues', 'zones', 'risks'] as const
+/** The last four are no checks, because they only warn. */
+const skippable = [...checkNames, 'queues', 'jobs', 'zones', 'risks'] as const
 type Skippable = (typeof skippable)[number]
 
 const details = `
@@ -19,7 +19,8 @@ Checks:
   ${checkNames.join(', ')}
 
 Warnings, which do not change the exit code:
-  queues, zones, risks, and a whileLeading that runs nowhere
+  queues (stuck or paused), jobs (failed in the last 24 hours), zones, risks,
+  and a whileLeading that runs nowhere
 
 Exit codes:
   0 all is well, 3 no cluster or no quorum, 7 another problem,
@@ -46,13 +47,14 @@ async function doctor(context: CommandContext, skipped: readonly Skippable[]): P
   // A leader that cannot open a session is a finding, so the wait for it is short.
   const peer = await context.find({ isImpatient: true })
   const skippedChecks = checkNames.filter((name) => skipped.includes(name))
-  const [{ diagnosis, examination }, ofQueues] = await Promise.all([
+  const [{ diagnosis, examination }, ofJobs] = await Promise.all([
     observe(peer, skippedChecks, context.signal),
-    skipped.includes('queues') ? [] : findWarnings(peer, context.signal),
+    jobWarnings(peer, skipped, context),
   ])
-  const ofZones = skipped.includes('zones') ? [] : zoneWarnings(examination)
+  const areMissingNamed = diagnosis.checks.tolerance === 'problem'
+  const ofZones = skipped.includes('zones') ? [] : zoneWarnings(examination, areMissingNamed)
   const ofRisks = skipped.includes('risks') ? [] : riskWarnings(examination, diagnosis)
-  const warnings = [...leaderWarnings(peer), ...ofRisks, ...ofZones, ...ofQueues]
+  const warnings = [...leaderWarnings(peer), ...ofRisks, ...ofZones, ...ofJobs]
   context.exitCode = exitCodeOf(diagnosis)
   await context.output
     .result({ ...diagnosis, warnings }, () => linesOf(diagnosis, warnings))

@@ -1,6 +1,7 @@
-/** `queues`: the counts of all queues, the workers and failed items of one, and retrying or removing those items. */
+/** `queues`: the counts of all queues, the workers and items of one, and the flags that change it. */
 
 import {
+  firstActive,
   itemsOf,
   type QueueFacts,
   type QueueItemStatus,
@@ -17,28 +18,36 @@ import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
 import { warningLines, warningsOf, watchQueues } from '../stuck-queues.ts'
+import type { CommandLine } from '../terminal/command-line.ts'
 import { table } from '../terminal/table.ts'
-import { counted, encodeValue, shortened, shownValue } from '../terminal/text.ts'
+import { counted, encodeValue, shortened, shownDuration, shownValue } from '../terminal/text.ts'
 
 interface Flags extends StaleFlag {
   readonly limit: number
   readonly retry?: string
   readonly retryAll?: boolean
   readonly remove?: string
+  readonly pause?: boolean
+  readonly resume?: boolean
 }
+
+const changes = ['retry', 'retryAll', 'remove', 'pause', 'resume'] as const
+const othersThan = (own?: string) => changes.filter((one) => one !== own)
 
 export function addQueuesCommand(program: Command, context: CommandContext): void {
   program
     .command('queues')
-    .description('list the queues; with a name, show, retry or remove its failed items')
-    .argument('[name]', 'only this queue, with its workers and failed items')
-    .option('--limit <count>', 'show this many of the newest failed items', parseLimit, 20)
+    .description('list the queues; with a name, show it, pause it, or retry its failed items')
+    .argument('[name]', 'only this queue, with its workers and its active and failed items')
+    .option('--limit <count>', 'show this many active and newest failed items', parseLimit, 20)
     .addOption(new Option('--retry <id>', 'put a failed item back').conflicts('retryAll'))
     .addOption(new Option('--retry-all', 'put every failed item back').conflicts('remove'))
     .addOption(
       new Option('--remove <id>', 'delete an item, unless it is running').conflicts('retry'),
     )
-    .addOption(staleOption().conflicts(['retry', 'retryAll', 'remove']))
+    .addOption(new Option('--pause', 'start no more items').conflicts(othersThan('pause')))
+    .addOption(new Option('--resume', 'start items again').conflicts(othersThan('resume')))
+    .addOption(staleOption().conflicts(othersThan()))
     .addHelpText(
       'after',
       examples('quorate queues', 'quorate queues mail', 'quorate queues mail --retry order-17'),
@@ -53,8 +62,8 @@ function parseLimit(text: string): number {
 }
 
 async function run(context: CommandContext, name: string | undefined, flags: Flags): Promise<void> {
-  const { retry, retryAll, remove, limit } = flags
-  if ((retry ?? remove ?? retryAll) === undefined) {
+  const { retry, remove, pause, resume, limit } = flags
+  if (changes.every((one) => flags[one] === undefined)) {
     return await showKeys(context, { ...flags, scope: recipeScope(['queues'], name) }, (keys) =>
       name === undefined ? list(context, keys) : show(context, keys, name, limit),
     )
@@ -66,7 +75,11 @@ async function run(context: CommandContext, name: string | undefined, flags: Fla
   requireQueue(peer, name)
   if (retry !== undefined) return await change(context, peer, { name, id: retry, verb: 'retry' })
   if (remove !== undefined) return await change(context, peer, { name, id: remove, verb: 'remove' })
-  await retryFailed(context, peer, name)
+  if (!pause && !resume) return await retryFailed(context, peer, name)
+  await context.ask(peer, (options) => queue(peer, name)[pause ? 'pause' : 'resume'](options))
+  await context.output.result({ name, isPaused: !resume }, () => [
+    pause ? `Paused ${name}; items that have started run to their end` : `Resumed ${name}`,
+  ])
 }
 
 function requireQueue(peer: Peer | ReplicaView, name: string): void {
@@ -77,41 +90,43 @@ function requireQueue(peer: Peer | ReplicaView, name: string): void {
 function countsTable(queues: readonly QueueFacts[]): string[] {
   return table([
     ['NAME', 'WAITING', 'DELAYED', 'ACTIVE', 'FAILED'],
-    ...queues.map((one) => [one.name, one.waiting, one.delayed, one.active, one.failed]),
+    ...queues.map(({ name, waiting, delayed, active, failed, isPaused }) =>
+      [name, waiting, delayed, active, failed].concat(isPaused ? ['paused'] : []),
+    ),
   ])
 }
 
-/** The JSON of a queue has `lacksWorker` and `overdue` only while it has that fault. */
-function summaryOf({ name, waiting, delayed, active, failed, lacksWorker, overdue }: QueueFacts) {
-  const hung = overdue.map(({ id = null, holder = null, startedAt, timeoutMs }) => ({
-    id,
-    holder,
-    startedAt: timeOf(startedAt),
-    timeoutMs,
-  }))
+/** The JSON of a queue has `isPaused`, `lacksWorker` and `overdue` only while they apply. */
+function summaryOf(facts: QueueFacts) {
+  const { name, waiting, delayed, active, failed, isPaused, lacksWorker, overdue } = facts
+  const hung = overdue.map(activeJson)
   const faults = { ...(lacksWorker && { lacksWorker }), ...(hung.length > 0 && { overdue: hung }) }
-  return { name, waiting, delayed, active, failed, ...faults }
+  return { name, waiting, delayed, active, failed, ...(isPaused && { isPaused }), ...faults }
+}
+
+function activeJson({ id, holder, startedAt, timeoutMs }: QueueItemStatus) {
+  return { id: id ?? null, holder: holder ?? null, startedAt: timeOf(startedAt), timeoutMs }
 }
 
 function timeOf(ms: number | undefined): string | null {
   return new Date(ms ?? Number.NaN).toJSON()
 }
 
-function faultLines(view: ReplicaView, queues: readonly QueueFacts[]): string[] {
-  return warningLines(queues.flatMap((one) => warningsOf(one, view.jobs.time.dateNow())))
+function faultLines(view: ReplicaView, queues: readonly QueueFacts[], line: CommandLine): string[] {
+  return warningLines(queues.flatMap((one) => warningsOf(one, view.jobs.time.dateNow(), line)))
 }
 
-async function list({ output, signal }: CommandContext, keys: Keys): Promise<void> {
+async function list({ output, signal, commandLine }: CommandContext, keys: Keys): Promise<void> {
   const { view, marked, refresh } = keys
   const queues = await watchQueues(view, queueNames(view), signal, refresh)
   await output.result(queues.map(summaryOf).map(marked), () => [
     ...countsTable(queues),
-    ...faultLines(view, queues),
+    ...faultLines(view, queues, commandLine),
   ])
 }
 
 async function show(
-  { output, signal }: CommandContext,
+  { output, signal, commandLine }: CommandContext,
   { view, marked, refresh }: Keys,
   name: string,
   limit: number,
@@ -129,13 +144,30 @@ async function show(
   }))
   const workers = facts.workers.map(({ id, name, concurrency }) => ({ id, name, concurrency }))
   const workerRows = workers.map((one) => [one.name, one.concurrency])
-  const more = facts.failed - items.length
-  await output.result(marked({ ...summaryOf(facts), workers, failedItems }), () => [
+  const active = firstActive(view, facts, limit)
+  const activeItems = active.map(activeJson)
+  const more = (n: number) => (n > 0 ? [`and ${n} more; raise --limit to see them`] : [])
+  await output.result(marked({ ...summaryOf(facts), workers, activeItems, failedItems }), () => [
     ...countsTable([facts]),
     ...(workers.length > 0 ? ['', ...table([['WORKER', 'CONCURRENCY'], ...workerRows])] : []),
+    ...(active.length > 0 ? ['', ...activeTable(view, active)] : []),
+    ...more(facts.active - active.length),
     ...(items.length > 0 ? ['', ...failuresTable(items)] : []),
-    ...(more > 0 ? [`and ${more} more; raise --limit to see them`] : []),
-    ...faultLines(view, [facts]),
+    ...more(facts.failed - items.length),
+    ...faultLines(view, [facts], commandLine),
+  ])
+}
+
+function activeTable(view: ReplicaView, items: readonly QueueItemStatus[]): string[] {
+  return table([
+    ['ACTIVE ITEM', 'ATTEMPT', 'VALUE', 'HOLDER', 'FOR'],
+    ...items.map(({ id, attempts, value, holder, startedAt }) => [
+      id,
+      attempts,
+      shortened(shownValue(value), 40),
+      holder && `${holder.name}${view.isDead(holder.id) ? ' (dead)' : ''}`,
+      startedAt && shownDuration(view.jobs.time.dateNow() - startedAt),
+    ]),
   ])
 }
 

@@ -7,7 +7,7 @@ import { checkKeys } from './checks/keys.ts'
 import { checkLifelines } from './checks/lifelines.ts'
 import { checkTcp, checkUdp } from './checks/paths.ts'
 import { checkRefusals, without } from './checks/refusals.ts'
-import { checkQuorum, checkTolerance } from './checks/voters.ts'
+import { checkQuorum, checkTolerance, isDown } from './checks/voters.ts'
 import type { Examination } from './examination.ts'
 import type { Check, Gap, Named, Problem } from './findings.ts'
 
@@ -48,7 +48,7 @@ export interface Diagnosis {
 export function diagnose(examination: Examination, skipped: readonly CheckName[] = []): Diagnosis {
   const refusals = skipped.includes('disks') ? [] : checkRefusals(examination)
   const isRefused = ({ id }: Named) => refusals.some(({ peers }) => peers[0]?.id === id)
-  const rest = without(examination, isRefused)
+  const rest = without(examination, (peer) => isRefused(peer) || isDown(examination, peer))
   const findingsOf = (check: CheckName) =>
     checks[check](check === 'quorum' || check === 'tolerance' ? examination : rest)
   const findings = [

@@ -10,6 +10,8 @@ import { restoreMarker, restoreOwner } from '../backup/markers.ts'
 export type Examined = PeerReport & {
   readonly tags: Tags
   readonly isCommand: boolean
+  /** Whether gossip suspects that it has died. */
+  readonly isSuspect: boolean
   /** Its report in the round before. */
   readonly earlier: Report | undefined
 }
@@ -57,7 +59,8 @@ export async function examine(
       const member = members.find(({ id }) => id === one.peer.id)
       if (member === undefined) return []
       const earlier = before?.peers.find(({ peer }) => peer.id === member.id)?.report
-      return [{ ...one, tags: decodeTags(member.tags), isCommand: isCommand(member), earlier }]
+      const [tags, isSuspect] = [decodeTags(member.tags), member.status === 'suspect']
+      return [{ ...one, tags, isCommand: isCommand(member), isSuspect, earlier }]
     })
     .sort((a, b) => a.peer.name.localeCompare(b.peer.name))
   const answered = peers.filter((one) => one.report !== undefined)

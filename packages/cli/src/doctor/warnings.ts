@@ -1,14 +1,16 @@
 /**
- * Finds the queues that do not move, a leader's work that runs nowhere, and the peers' risks. A deploy
+ * Finds stuck and failed jobs, a leader's work that runs nowhere, and the peers' risks. A deploy
  * may be their remedy, so they change neither the status nor the exit code.
  */
 import { decodeTags, strandedWarning } from '@quorate/cluster'
 import { risksIn, viewOf } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { queueNames } from '@quorate/recipes'
-import { type QueueWarning, type Warning, warningsOf, watchQueues } from '../stuck-queues.ts'
+import type { CommandContext } from '../context.ts'
+import { type Warning, warningsOf, watchQueues } from '../stuck-queues.ts'
 import type { CheckName, Diagnosis } from './diagnosis.ts'
 import type { Examination } from './examination.ts'
+import { failureWarnings } from './failed-jobs.ts'
 import { type Named, namesOf } from './findings.ts'
 
 /** The checks whose problem says the same as a risk. */
@@ -18,12 +20,20 @@ const checksOfRisks = new Map<string, CheckName>([
   ['clock-offset', 'clocks'],
 ])
 
-export async function findWarnings(peer: Peer, signal: AbortSignal): Promise<QueueWarning[]> {
+export async function jobWarnings(
+  peer: Peer,
+  skipped: readonly string[],
+  context: Pick<CommandContext, 'commandLine' | 'signal'>,
+): Promise<Warning[]> {
   if (!peer.state.session.isHeld) return []
-  const queues = await watchQueues(viewOf(peer), queueNames(peer), signal)
+  const view = viewOf(peer)
+  const names = skipped.includes('queues') ? [] : queueNames(peer)
+  const queues = await watchQueues(view, names, context.signal)
+  const failures = skipped.includes('jobs') ? [] : await failureWarnings(view, context)
   // No queue moves without a quorum, which is a problem of its own.
   if (!peer.state.session.isHeld || peer.leader === undefined) return []
-  return queues.flatMap((one) => warningsOf(one, peer.jobs.time.dateNow()))
+  const nowMs = peer.jobs.time.dateNow()
+  return [...queues.flatMap((one) => warningsOf(one, nowMs, context.commandLine)), ...failures]
 }
 
 export function leaderWarnings({ leader, members }: Peer): Warning[] {

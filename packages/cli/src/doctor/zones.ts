@@ -7,7 +7,8 @@ import { eligiblePeers, hasQuorum, missingVoters } from './checks/voters.ts'
 import type { Examination, Examined } from './examination.ts'
 import { namesOf } from './findings.ts'
 
-export function zoneWarnings(examination: Examination): Warning[] {
+/** `areMissingNamed` says that a problem names the missing voters already. */
+export function zoneWarnings(examination: Examination, areMissingNamed = false): Warning[] {
   const { latest, peers } = examination
   if (latest === undefined || !hasQuorum(examination)) return []
   const { length } = latest.voters
@@ -25,6 +26,7 @@ export function zoneWarnings(examination: Examination): Warning[] {
   const warning = `the loss of ${described.join(' or of ')} would end the quorum`
   const crowded = voters.filter((one) => zoneOf(one) === zones[0])
   if (crowded.length <= length - majority(length)) {
+    if (areMissingNamed && missing.length > 0) return []
     return [{ warning, remedy: `restore the missing voters (${namesOf(missing)})` }]
   }
   // A learner without a zone gets no vote for the sake of zones.

@@ -14,7 +14,8 @@ export interface QueueFacts extends QueueCounts {
   readonly name: string
   /** Callers of `take` and workers of 0.3.0 are missing. */
   readonly workers: readonly QueueWorkerStatus[]
-  /** Whether items are waiting with no worker, and none has been taken since an earlier call. */
+  readonly isPaused: boolean
+  /** Whether items wait with no worker and no pause, and none has been taken since an earlier call. */
   readonly lacksWorker: boolean
   /** Whether only a call `idleAfterMs` from now can tell `lacksWorker`. */
   readonly isUndecided: boolean
@@ -26,8 +27,8 @@ export interface QueueFacts extends QueueCounts {
 const idleQueues = new WeakMap<ReplicaView['jobs'], IdleQueues>()
 
 export function queueFacts(view: ReplicaView, name: string): QueueFacts {
-  const { waiting, delayed, active, failed, workers, ...status } = queueStatus(view, name)
-  const common = { name, waiting, delayed, active, failed, workers }
+  const { waiting, delayed, active, failed, workers, isPaused, ...status } = queueStatus(view, name)
+  const common = { name, waiting, delayed, active, failed, workers, isPaused }
   // Without a quorum no worker can take an item or record its end, so neither says anything.
   if (view.isStale) return { ...common, lacksWorker: false, isUndecided: false, overdue: [] }
   const idle = idleQueues.get(view.jobs) ?? new IdleQueues()
@@ -39,7 +40,8 @@ export function queueFacts(view: ReplicaView, name: string): QueueFacts {
     isUnserved: status.lacksWorker,
   })
   const [lacksWorker, isUndecided] = [idleness === 'yes', idleness === 'undecided']
-  return { ...common, lacksWorker, isUndecided, overdue: status.overdue }
+  const overdue = status.overdue.filter((item) => isHung(view, item))
+  return { ...common, lacksWorker, isUndecided, overdue }
 }
 
 /** Failed items come newest first, and the others in the order in which they run. */
@@ -48,6 +50,16 @@ export function itemsOf(
   name: string,
   filter: { readonly state: QueueItemState; readonly limit: number },
 ): QueueItemStatus[] {
-  const items = queueItems(view, name, filter)
-  return view.isStale ? items.map((item) => ({ ...item, isOverdue: false })) : items
+  return queueItems(view, name, filter).map((item) => ({ ...item, isOverdue: isHung(view, item) }))
+}
+
+/** The item of a dead holder stays active until its session expires, but no handler runs. */
+function isHung(view: ReplicaView, { isOverdue, holder }: QueueItemStatus): boolean {
+  return isOverdue && !view.isStale && !(holder && view.isDead(holder.id))
+}
+
+/** The first active items. The overdue ones come first, so that `max` does not hide them. */
+export function firstActive(view: ReplicaView, facts: QueueFacts, max: number): QueueItemStatus[] {
+  const first = itemsOf(view, facts.name, { state: 'active', limit: max })
+  return [...facts.overdue, ...first.filter(({ isOverdue }) => !isOverdue)].slice(0, max)
 }

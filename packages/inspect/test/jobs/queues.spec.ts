@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Peer } from '@quorate/peer'
 import { queue } from '@quorate/recipes'
 import { createTestCluster, type TestCluster } from '@quorate/testing'
-import { idleAfterMs, itemsOf, queueFacts, viewOf } from '../../src/index.ts'
+import { firstActive, idleAfterMs, itemsOf, queueFacts, viewOf } from '../../src/index.ts'
 
 const logger = { debug() {}, info() {}, warn() {}, error() {} }
 
@@ -52,6 +52,30 @@ describe('the faults of a queue that the tools show', function () {
   it('exclude a caller of take that holds an item for long', async () => {
     await jobs().take()
     assert.equal(await lacksWorkerAfter(10 * idleAfterMs), false)
+  })
+
+  it('exclude a missing worker during a pause, and wait again after it', async () => {
+    facts()
+    await jobs().pause()
+    assert.equal(await lacksWorkerAfter(10 * idleAfterMs), false)
+    assert.deepEqual([facts().isPaused, facts().isUndecided], [true, false])
+    await jobs().resume()
+    assert.deepEqual([facts().isPaused, facts().lacksWorker], [false, false])
+    assert.equal(await lacksWorkerAfter(idleAfterMs), true)
+  })
+
+  it('list a hung handler before other active items, unless its holder is dead', async () => {
+    const hang = Promise.withResolvers<void>()
+    await jobs().remove('c')
+    await jobs().take()
+    jobs().process(() => hang.promise, { timeoutMs: 100 })
+    await cluster.until(() => facts().overdue[0])
+    const ids = (view, limit) =>
+      firstActive(view, queueFacts(view, 'jobs'), limit).map(({ id }) => id)
+    assert.deepEqual([ids(viewOf(peer), 1), ids(viewOf(peer), 9)], [['b'], ['b', 'a']])
+    const afterDeath = { ...viewOf(peer), isDead: () => true }
+    assert.deepEqual([queueFacts(afterDeath, 'jobs').overdue, ids(afterDeath, 9)], [[], ['a', 'b']])
+    hang.resolve()
   })
 
   it('include a hung handler, but not in a stale copy', async () => {

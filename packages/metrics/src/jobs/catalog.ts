@@ -76,8 +76,13 @@ export const jobMetrics: readonly JobMetric[] = [
     ...ofQueues(({ workers }) => workers),
   },
   {
+    name: 'quorate.queue.paused',
+    help: 'Whether a queue is paused.',
+    ...ofQueues(({ isPaused }) => Number(isPaused)),
+  },
+  {
     name: 'quorate.queue.lacks_worker',
-    help: 'Whether a queue has waiting items and no worker, and no item is being taken.',
+    help: 'Whether a queue that is not paused has waiting items and no worker, and no item is being taken.',
     ...ofQueues(({ lacksWorker }) => Number(lacksWorker)),
   },
   {

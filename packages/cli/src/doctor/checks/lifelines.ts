@@ -1,6 +1,7 @@
 /** Checks that lifelines would free the locks of every peer at once, if any peer has that option. */
 import { lifelineReasons } from '@quorate/cluster'
-import type { Examination } from '../examination.ts'
+import { majority } from '@quorate/kernel'
+import type { Examination, Examined } from '../examination.ts'
 import { type Finding, namesOf } from '../findings.ts'
 
 const remedies: Record<keyof typeof lifelineReasons, string> = {
@@ -18,10 +19,11 @@ const remedies: Record<keyof typeof lifelineReasons, string> = {
   busy: 'split its synchronous tasks, or move them to another thread, and upgrade the voters',
 }
 
-export function checkLifelines({ peers }: Examination): Finding[] {
-  const services = peers.filter(({ isCommand }) => !isCommand)
+export function checkLifelines(examination: Examination): Finding[] {
+  const services = examination.peers.filter(({ isCommand }) => !isCommand)
   if (services.every(({ tags }) => tags.lifelines === undefined)) return []
-  return [...Map.groupBy(services, ({ tags }) => tags.lifelines ?? 'off')].flatMap(
+  const unexplained = services.filter((one) => !lacksMissingVoter(one, examination))
+  return [...Map.groupBy(unexplained, ({ tags }) => tags.lifelines ?? 'off')].flatMap(
     ([state, some]): Finding[] => {
       if (state === 'working') return []
       const named = some.map(({ peer }) => peer)
@@ -29,4 +31,13 @@ export function checkLifelines({ peers }: Examination): Finding[] {
       return [{ peers: named, problem, remedy: remedies[state] }]
     },
   )
+}
+
+/** A peer needs lifelines to a majority of the voters, and reports a dead voter as one that refuses them. */
+function lacksMissingVoter({ peer, tags }: Examined, { peers, latest }: Examination): boolean {
+  if (tags.lifelines !== 'unreachable' && tags.lifelines !== 'few-voters') return false
+  const { length } = latest?.voters ?? []
+  const running = peers.filter((one) => latest?.voters.some(({ id }) => id === one.peer.id))
+  const watchers = running.filter((one) => one.peer.id !== peer.id && one.tags.lifelines)
+  return running.length < length && watchers.length < majority(length)
 }

@@ -11,14 +11,14 @@ export function checkRefusals({ answered }: Examination): Problem[] {
   }))
 }
 
-/** A refused peer answers no probe and gets no log, which would look like a firewall or a slow copy. */
+/** A refused or dead peer answers no probe and gets no log, which would look like a firewall or a slow copy. */
 export function without(
   examination: Examination,
-  isRefused: (peer: Named) => boolean,
+  isLeftOut: (peer: Named) => boolean,
 ): Examination {
   return {
     ...examination,
-    peers: examination.peers.filter(({ peer }) => !isRefused(peer)),
-    answered: examination.answered.filter(({ peer }) => !isRefused(peer)),
+    peers: examination.peers.filter(({ peer }) => !isLeftOut(peer)),
+    answered: examination.answered.filter(({ peer }) => !isLeftOut(peer)),
   }
 }

@@ -68,6 +68,12 @@ export function missingVoters({ latest, peers }: Examination): Named[] {
     .sort((a, b) => a.name.localeCompare(b.name))
 }
 
+/** Whether a missing voter answers nothing. Behind a firewall for one protocol, it would not be suspected. */
+export function isDown(examination: Examination, { id }: Named): boolean {
+  const one = examination.peers.find(({ peer }) => peer.id === id)
+  return !!one?.isSuspect && !one.report && missingVoters(examination).some((it) => it.id === id)
+}
+
 function withoutPeriod(text: string): string {
   return text.replace(/\.$/, '')
 }

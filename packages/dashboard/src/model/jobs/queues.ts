@@ -1,6 +1,7 @@
 /** The views of queues, and of one queue's workers and items. */
 
 import {
+  firstActive,
   itemsOf,
   type QueueFacts,
   type QueueItemStatus,
@@ -34,15 +35,17 @@ export function listQueues(reading: Reading, filter: string): Promise<Listing<Qu
 
 export function queueRow(peer: ReplicaView, name: string): QueueRow {
   const facts = queueFacts(peer, name)
-  const { waiting, delayed, active, failed, lacksWorker } = facts
+  const { waiting, delayed, active, failed, isPaused, lacksWorker } = facts
   const counts = { waiting, delayed, active, failed, workers: facts.workers.length }
-  return { name, problem: problemOf(facts), ...counts, lacksWorker, overdue: facts.overdue.length }
+  const faults = { ...(isPaused && { isPaused }), lacksWorker, overdue: facts.overdue.length }
+  return { name, problem: problemOf(facts), ...counts, ...faults }
 }
 
-function problemOf({ failed, lacksWorker, overdue }: QueueFacts): Problem | undefined {
+function problemOf({ failed, isPaused, lacksWorker, overdue }: QueueFacts): Problem | undefined {
   const counted = (count: number, noun: string) =>
     `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
   const texts = [
+    ...(isPaused ? ['paused'] : []),
     ...(lacksWorker ? ['no worker'] : []),
     ...(overdue.length > 0 ? [counted(overdue.length, 'hung handler')] : []),
     ...(failed > 0 ? [counted(failed, 'failed item')] : []),
@@ -64,15 +67,14 @@ export function queueDetails({ peer }: Reading, name: string): QueueDetails {
 }
 
 export function queueContents({ peer }: Reading, name: string): QueueContents {
-  const { workers, overdue } = queueFacts(peer, name)
-  const first = (state: 'active' | 'waiting' | 'delayed') =>
+  const facts = queueFacts(peer, name)
+  const first = (state: 'waiting' | 'delayed') =>
     itemsOf(peer, name, { state, limit: maxOtherItems })
-  const active = [...overdue, ...first('active').filter(({ isOverdue }) => !isOverdue)]
   return {
-    workers: workers
+    workers: facts.workers
       .slice(0, maxWorkers)
       .map(({ id, name, concurrency }) => ({ peer: name, isDead: peer.isDead(id), concurrency })),
-    active: active.slice(0, maxOtherItems).map(itemRow),
+    active: firstActive(peer, facts, maxOtherItems).map(itemRow),
     waiting: first('waiting').map(itemRow),
     delayed: first('delayed').map(itemRow),
   }

@@ -36,11 +36,11 @@ export function QueuePage({ name, now }: { name: string; now: number }) {
 }
 
 function Tiles({ queue }: Pick<Shown, 'queue'>) {
-  const { failed, lacksWorker, overdue } = queue
+  const { failed, isPaused, lacksWorker, overdue } = queue
   const progress = queue.freshness === 'stale' ? 'Was in progress' : 'In progress'
   return html`<dl class="tiles">
-    <${Tile} label="Waiting" value=${count(queue.waiting)} tone=${lacksWorker ? 'warning' : undefined}>
-      ${lacksWorker ? 'No worker' : 'For a free worker'}
+    <${Tile} label="Waiting" value=${count(queue.waiting)} tone=${isPaused || lacksWorker ? 'warning' : undefined}>
+      ${isPaused ? 'The queue is paused' : lacksWorker ? 'No worker' : 'For a free worker'}
     <//>
     <${Tile} label="Delayed" value=${count(queue.delayed)}>Not due yet<//>
     <${Tile} label="Active" value=${count(queue.active)} tone=${overdue > 0 ? 'bad' : undefined}>

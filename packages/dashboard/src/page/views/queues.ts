@@ -35,7 +35,7 @@ function Row({ row }: { row: QueueRow }) {
   const link = linkToJob('queues', row.name)
   return html`<tr>
     <th scope="row"><a class="entry" href=${link}><${Icon} name="queues" /><bdi>${row.name}</bdi></a></th>
-    <td data-label=${row.lacksWorker || row.overdue > 0 ? undefined : 'workers'}><${Workers} row=${row} link=${link} /></td>
+    <td data-label=${row.isPaused || row.lacksWorker || row.overdue > 0 ? undefined : 'workers'}><${Workers} row=${row} link=${link} /></td>
     ${(['waiting', 'delayed', 'active'] as const).map(
       (state) =>
         html`<td data-label=${state} class=${row[state] === 0 ? 'muted' : ''}>${count(row[state])}</td>`,
@@ -49,5 +49,6 @@ function Row({ row }: { row: QueueRow }) {
 function Workers({ row, link }: { row: QueueRow; link: string }) {
   if (row.lacksWorker) return html`<a class="badge warning" href=${link}>no worker</a>`
   if (row.overdue > 0) return html`<a class="badge bad" href=${link}>${count(row.overdue)} hung</a>`
+  if (row.isPaused) return html`<a class="badge warning" href=${link}>paused</a>`
   return html`<span class=${row.workers === 0 ? 'muted' : ''}>${count(row.workers)}</span>`
 }

@@ -1,0 +1,104 @@
+import assert from 'node:assert/strict'
+import { queueFacts, viewOf } from '@quorate/inspect'
+import type { Peer } from '@quorate/peer'
+import { queue, scheduler, scheduleStatus } from '@quorate/recipes'
+import { createTestCluster, type TestCluster } from '@quorate/testing'
+import { failureWarnings } from '../src/doctor/failed-jobs.ts'
+
+const logger = { debug() {}, info() {}, warn() {}, error() {} }
+const hourMs = 3_600_000
+
+describe("doctor's warnings about failed jobs", function () {
+  this.timeout(120_000)
+  let cluster: TestCluster
+  let peer: Peer
+  const context = {
+    commandLine: (...words) => words.join(' '),
+    signal: new AbortController().signal,
+  }
+  const warnings = (view = viewOf(peer)) => failureWarnings(view, context)
+  const commands = async () => (await warnings()).map(({ command }) => command)
+
+  async function failItems(name, count, error = 'refused') {
+    const items = queue(peer, name).text
+    const { failed } = await items.counts()
+    await Promise.all(Array.from({ length: count }, () => items.put('')))
+    const fail = () => Promise.reject(new Error(error))
+    const worker = items.process(fail, { attempts: 1, concurrency: 50 })
+    await cluster.until(() => queueFacts(viewOf(peer), name).failed === failed + count)
+    await worker.stop()
+  }
+
+  async function runOnce(job) {
+    const { length } = scheduleStatus(peer, 'report').history
+    await job.trigger()
+    await cluster.until(() => scheduleStatus(peer, 'report').history.length > length)
+  }
+
+  function report(run) {
+    const month = ((new Date().getUTCMonth() + 6) % 12) + 1
+    return scheduler(peer, 'report', { schedule: `0 0 1 ${month} *`, run })
+  }
+
+  beforeEach(async () => {
+    cluster = await createTestCluster({ size: 1, logger })
+    peer = cluster.peers[0]
+  })
+  afterEach(() => cluster.dispose())
+
+  it('last for 24 hours after the newest failure, and put that first', async () => {
+    await failItems('mail', 1)
+    await cluster.advance(2 * hourMs)
+    await runOnce(report(() => Promise.reject(new Error('no database'))))
+    await cluster.advance(21 * hourMs)
+    assert.deepEqual(await commands(), ['schedules report --run-now', 'queues mail --retry-all'])
+    await cluster.advance(2 * hourMs)
+    assert.deepEqual(await commands(), ['schedules report --run-now'])
+    await cluster.advance(2 * hourMs)
+    assert.deepEqual(await commands(), [])
+    await failItems('mail', 1, 'no mailbox')
+    const [{ warning }] = await warnings()
+    assert.match(warning, /mail has 2 failed items; the newest failed \d+s ago: .*no mailbox/)
+  })
+
+  it('say to start a replica if none has the schedule, and end when a run succeeds', async () => {
+    const failing = report(() => Promise.reject(new Error('no database')))
+    await runOnce(failing)
+    assert.match((await warnings())[0].warning, /schedule report failed; .*no database/)
+    await failing.stop()
+    await cluster.until(() => scheduleStatus(peer, 'report').peers === 0)
+    assert.match((await warnings())[0].remedy, /^start a replica/)
+    await runOnce(report(() => {}))
+    assert.deepEqual(await warnings(), [])
+  })
+
+  it('read no more keys for a hundred times the failed items', async () => {
+    async function reads() {
+      const view = viewOf(peer)
+      const { local } = view.state
+      let count = 0
+      view.state.local = {
+        get: (path) => ++count && local.get(path),
+        children(path, range) {
+          const children = local.children(path, range)
+          count += children.names.length
+          return children
+        },
+      }
+      assert.equal((await warnings(view)).length, 1)
+      return count
+    }
+    await failItems('mail', 5)
+    const few = await reads()
+    await failItems('mail', 495)
+    assert.equal(await reads(), few)
+  })
+
+  it('name ten of many queues, with short errors, and count the others', async () => {
+    for (let i = 0; i < 110; i++) await failItems(`queue-${i}`, 1, 'x'.repeat(1_000))
+    const all = await warnings()
+    assert.equal(all.length, 11)
+    assert.equal(all.at(-1).warning, '100 more jobs failed in the last 24 hours')
+    assert.ok(JSON.stringify(all).length < 5_000)
+  })
+})
