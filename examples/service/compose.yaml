@@ -12,7 +12,6 @@ services:
       QUORATE_DNS: orders:7400
       QUORATE_DISCOVERY_LAG_MS: "5000"
       QUORATE_LAN: "false"
-      QUORATE_CRASH_EVIDENCE: lifelines
       QUORATE_LIMITS: storeBytes=16777216
       # Compose runs all replicas on one host, so that host's failure stops the cluster.
       # They have no volumes either, so a stop of all three loses the queue's items.

@@ -1,10 +1,7 @@
-/** A service that requires its variables, as the guide's does. It records the id of its cluster. */
+/** The guide's service, as the page on pm2 extends it. It records the id of its cluster. */
 import { appendFileSync } from 'node:fs'
-import { createPeer, optionsFromEnv } from 'quorate'
 
-const { CLUSTER: cluster, DATA, NODE_ENV } = process.env
-const options = optionsFromEnv(process.env, { required: NODE_ENV === 'production' })
-const peer = await createPeer({ cluster, bootstrap: 'auto', ...options })
-await peer.ready()
+const { peer } = await import(process.env.SERVICE)
+process.send('ready')
 const fact = { type: 'ready', id: peer.inspect().cluster.id }
-appendFileSync(`${DATA}/facts`, `${JSON.stringify(fact)}\n`)
+appendFileSync(`${process.env.DATA}/facts`, `${JSON.stringify(fact)}\n`)

@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict'
 import { existsSync, readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { runInNewContext } from 'node:vm'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
+import { withoutRunnerWarnings } from '../examples/example-process.ts'
+import { imageProgram } from '../examples/service-manifests.ts'
+import { blocksOf } from '../repo/docs/terminals.ts'
 import { Pm2 } from './pm2.ts'
 import type { Fact } from './pm2-program.ts'
 
@@ -80,12 +84,25 @@ describe('pm2 in cluster mode', function () {
     assertTakenOver(3)
   })
 
-  it('forms one cluster in production with QUORATE_LISTEN=127.0.0.1', async () => {
+  it("runs the guide's service as one cluster, and prints no warning through a reload and a stop", async () => {
     const program = fileURLToPath(new URL('pm2-env-program.ts', import.meta.url))
-    const variables = { NODE_ENV: 'production', QUORATE_LISTEN: '127.0.0.1' }
-    await start({ script: program, instances: 2 }, variables)
-    await until('both are ready', () => factsOf('ready').length === 2, 40_000)
+    const module = { exports: {} }
+    runInNewContext(blocksOf('docs/how-to/deploy-with-pm2.md', /^js$/)[0], { module })
+    const [{ env, ...settings }] = module.exports.apps
+    const logs = { error_file: join(pm2.home, 'errors'), merge_logs: true }
+    const variables = {
+      ...env,
+      QUORATE_CLUSTER: uniqueCluster('pm2'),
+      PORT: '0',
+      SERVICE: resolve(imageProgram()),
+    }
+    await start({ ...settings, ...logs, script: program }, variables)
+    await until('all are ready', () => factsOf('ready').length === 3, 40_000)
+    await pm2.run(['reload', 'app'], { PM2_CONCURRENT_ACTIONS: '1' })
+    await until('the new ones are ready', () => factsOf('ready').length === 6, 40_000)
+    await pm2.run(['stop', 'app'])
     assert.equal(new Set(factsOf('ready').map(({ id }) => id)).size, 1)
+    assert.equal(withoutRunnerWarnings(readFileSync(logs.error_file, 'utf8')), '')
   })
 
   it('refuses a second instance on one directory, also after restarting it', async () => {

@@ -61,6 +61,6 @@ describe('examples/chat', function () {
       await chat(clients)
     }
     last.signal('SIGTERM')
-    assert.deepEqual(await last.ends(), { code: 0, signal: null }, last.output)
+    assert.deepEqual(await last.ends(), { code: null, signal: 'SIGTERM' }, last.output)
   })
 })

@@ -14,10 +14,18 @@ export interface Launch {
   readonly cwd?: string
 }
 
+/** A program that reads its variables warns of the test runner's. */
+export function withoutRunnerWarnings(text: string): string {
+  return text
+    .replace(/^.*unknown variable (\w+);.*\n/gm, (line, name) => (name in process.env ? '' : line))
+    .replace(/^\(Use `node --trace-warnings.*\n/gm, '')
+}
+
 export class ExampleProcess {
   output = ''
   exit: { readonly code: number | null; readonly signal: string | null } | undefined
   readonly #child: ChildProcess
+  #stderr = ''
 
   /** Runs the example as on Windows, which has neither SIGSTOP nor SIGCONT. Its workers are unchanged. */
   static withoutStopSignals(program: string): ExampleProcess {
@@ -45,10 +53,17 @@ export class ExampleProcess {
         this.output += text
       })
     }
+    this.#child.stderr?.on('data', (text: string) => {
+      this.#stderr += text
+    })
     // Use 'close' instead of 'exit', so that all output has arrived.
     this.#child.once('close', (code, signal) => {
       this.exit = { code, signal }
     })
+  }
+
+  get stderr(): string {
+    return withoutRunnerWarnings(this.#stderr)
   }
 
   async ends(limitMs = 35_000): Promise<{ code: number | null; signal: string | null }> {

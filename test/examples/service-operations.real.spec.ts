@@ -103,6 +103,7 @@ describe('the service of the guide, as three replicas behind a keep-alive proxy'
       await allConfirmed()
       assert.deepEqual(failures, [], log())
       assert.doesNotMatch(log(), /aborts|cut off|was lost|failed attempt|stopOnSignal/)
+      assert.equal(everyProcess.map(({ stderr }) => stderr).join(''), '')
       assert.deepEqual(
         orders.filter((order) => confirmations(order) > 1),
         [],

@@ -5,11 +5,13 @@
  */
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
+import { randomBytes } from 'node:crypto'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { promisify } from 'node:util'
+import { join, resolve } from 'node:path'
+import { parseEnv, promisify } from 'node:util'
 import { until } from '@quorate/test-support/until'
+import { blocksOf } from '../repo/docs/terminals.ts'
 import { type ExampleProcess, exampleStarter } from './example-process.ts'
 import { hostsForSuite } from './hosts.ts'
 import {
@@ -83,25 +85,64 @@ describe('examples/service', function () {
     process.kill(Number(readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8')), 'SIGTERM')
   }
 
+  /** Stops the replicas together. Neither that nor their earlier work may print a warning. */
+  async function stopQuietly(replicas: readonly ExampleProcess[]): Promise<void> {
+    for (const replica of replicas) if (replica.exit === undefined) terminate(replica)
+    for (const replica of replicas) await replica.ends()
+    assert.equal(replicas.map(({ stderr }) => stderr).join(''), '')
+  }
+
+  it("three machines with the guide's variables: a start, a deploy and a stop print no warning", async () => {
+    container = { httpPort: 8080, readyPath: '/ready' }
+    writeFileSync(join(folder, 'secret'), randomBytes(32).toString('base64'))
+    const startMachine = (host: number) => {
+      const variables = blocksOf('docs/how-to/build-a-service.md', /^ini$/)[0]
+        .replace('LISTEN=10.0.0.1', `LISTEN=10.0.0.${host}`)
+        .replaceAll(/10\.0\.0\.(\d):/g, (_, i) => `${network().addressOf(Number(i))}:`)
+        .replace('/var/lib/orders', join(folder, `disk-${host}`))
+      const env = {
+        ...parseEnv(variables),
+        NODE_ENV: 'production',
+        QUORATE_ACCEPT_RISKS: 'temporary-storage',
+      }
+      const prefix = [...network().enter(host), 'unshare', '--pid', '--fork']
+      return start({ program: resolve(imageProgram()), env, prefix, cwd: folder })
+    }
+    const replicas = [1, 2, 3].map(startMachine)
+    for (const [i, replica] of replicas.entries()) await isReady(i + 1, replica)
+    for (const host of [1, 2, 3]) {
+      terminate(replicas[host - 1])
+      await replicas[host - 1].ends()
+      replicas.push(startMachine(host))
+      await isReady(host, replicas.at(-1))
+      assert.equal(await request(host, 'POST', '/orders'), `200 ${host}`)
+    }
+    await stopQuietly(replicas)
+  })
+
   it('Compose: three replicas share one sequence', async () => {
     container = composeContainer()
-    await startAll(1)
+    const replicas = await startAll(1)
     for (const host of [1, 2, 3])
       assert.equal(await request(host, 'POST', '/orders'), `200 ${host}`)
+    await stopQuietly(replicas)
   })
 
   it('Deployment: a rolling update keeps the state, and each old pod exits on SIGTERM', async () => {
     container = podContainer('deployment.yaml')
     const old = await startAll(1)
+    const added = []
     for (const [i, replica] of old.entries()) {
       assert.equal(await request(i + 1, 'POST', '/orders'), `200 ${i + 1}`)
       list(i + 1, i + 2, i + 3, i + 4)
-      await isReady(i + 4, startOn(i + 4))
+      added.push(startOn(i + 4))
+      await isReady(i + 4, added[i])
       terminate(replica)
       assert.deepEqual(await replica.ends(), { code: 143, signal: null }, replica.output)
       list(i + 2, i + 3, i + 4)
     }
     assert.equal(await request(6, 'POST', '/orders'), '200 4')
+    await stopQuietly([...old, ...added])
   })
 
   it('StatefulSet: the state survives the loss of all pods, which return at new addresses', async () => {

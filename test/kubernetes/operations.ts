@@ -62,6 +62,7 @@ async function rollingUpdate(service: Service, workload: Workload): Promise<void
     old.map(({ exitCode }) => exitCode),
     [143, 143, 143],
   )
+  for (const { output } of service.kubelet.pods) assert.doesNotMatch(output, /^quorate |Warning/m)
 }
 
 export async function isRejected(service: Service, token: string): Promise<boolean> {

@@ -9,9 +9,12 @@ import { Server } from 'socket.io'
 const { CLUSTER = 'chat-example', PORT = '0' } = process.env
 const maxLineLength = 1_000
 
-// Messages need no leader, so the chat neither needs `bootstrap` nor waits for `ready()`.
-// The option is here for the locks and keys that a real service would also use.
-const peer = await createPeer({ cluster: CLUSTER, bootstrap: 'auto' })
+// Messages need no leader, so the chat does not wait for `ready()`.
+const peer = await createPeer({
+  cluster: CLUSTER,
+  runAs: 'replica',
+  stopOnSignal: { close: [(): Promise<void> => io.close()] },
+})
 peer.on('leader:change', () => console.log(peer.isLeader ? 'Leading' : 'Not leading'))
 
 const page = readFileSync(new URL('page.html', import.meta.url))
@@ -30,16 +33,6 @@ io.on('connection', (socket) => {
     const sockets = await io.fetchSockets().catch(() => undefined)
     if (typeof answer === 'function') answer(sockets?.length)
   })
-})
-
-async function close(): Promise<void> {
-  await io.close()
-  await peer.stop()
-}
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void close())
-peer.on('fatal', ({ error }) => {
-  console.error(error)
-  process.exit(1)
 })
 
 server.listen(Number(PORT), '127.0.0.1', () => {

@@ -3,12 +3,7 @@ import { createPeer } from 'quorate'
 import { scheduler } from 'quorate/recipes'
 
 const cluster = process.env.CLUSTER ?? 'cron-job'
-const peer = await createPeer({
-  cluster,
-  bootstrap: 'auto',
-  releaseOnExit: true,
-  stopOnSignal: true,
-})
+const peer = await createPeer({ cluster, runAs: 'replica' })
 await peer.ready()
 
 scheduler(peer, 'report', {

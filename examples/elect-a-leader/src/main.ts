@@ -9,9 +9,7 @@ const [priority = '0', algorithm = 'bully'] = process.argv.slice(2)
 const peer = await createPeer({
   cluster: process.env.CLUSTER ?? 'elect-a-leader',
   name: `replica-${priority}`,
-  bootstrap: 'auto',
-  releaseOnExit: true,
-  stopOnSignal: true,
+  runAs: 'replica',
   priority: Number(priority),
   // `createPeer` refuses any other value.
   election: { algorithm: algorithm as 'bully' | 'ring' },

@@ -3,7 +3,7 @@ import { DatabaseSync } from 'node:sqlite'
 import { Readable } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import Fastify from 'fastify'
-import { createPeer, optionsFromEnv } from 'quorate'
+import { createPeer } from 'quorate'
 import { healthChecks, prometheusMetrics } from 'quorate/metrics'
 import { lock } from 'quorate/recipes'
 
@@ -22,11 +22,9 @@ app.addHook('onClose', async () => {
 const closing = new AbortController()
 const peer = await createPeer({
   cluster: CLUSTER,
-  bootstrap: 'auto',
-  releaseOnExit: true,
+  runAs: 'replica',
   // Streams end, requests and jobs finish, and only then does the database close.
   stopOnSignal: { close: [() => closing.abort(), app.server], afterDrain: [() => app.close()] },
-  ...optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' }),
 })
 const health = healthChecks(peer)
 const metrics = prometheusMetrics(peer)
@@ -72,9 +70,12 @@ app.post('/reports', (_request, reply) => {
       db.exec("INSERT INTO reports VALUES (datetime('now'))")
       console.log('Report sent')
     },
-    { signal: AbortSignal.timeout(10_000) },
+    { waitMs: 10_000, timeoutMs: 60_000 },
   )
-  job.catch((error) => (reply.sent ? console.error(error) : reply.code(503).send(error)))
+  job.catch((error) => {
+    if (reply.sent) console.error(error)
+    else reply.code(error.outcome === 'not-applied' ? 503 : 500).send(error)
+  })
 })
 
 app.get('/export', async () => {

@@ -5,17 +5,10 @@ import { createPeer } from 'quorate'
 const bootstrap = process.argv.includes('--first') ? { expect: 1 } : undefined
 const peer = await createPeer({
   cluster: 'shop',
-  secret: process.env.QUORATE_SECRET,
+  runAs: 'replica', // reads QUORATE_SECRET
   listen: { host: 'lan', port: 7400 },
   storage: './data',
   bootstrap,
-  stopOnSignal: true,
-  crashEvidence: 'lifelines',
-})
-// A fatal error, such as that of a disk, stops the peer. Fail, so that a supervisor restarts the program.
-peer.on('fatal', ({ error }) => {
-  console.error(error)
-  process.exit(1)
 })
 const keys = peer.state.text
 console.log(`this is ${peer.name} at ${peer.address}`)

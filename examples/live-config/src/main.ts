@@ -18,12 +18,7 @@ const schema: StandardSchema<Settings> = {
 }
 
 const cluster = process.env.CLUSTER ?? 'live-config'
-const peer = await createPeer({
-  cluster,
-  bootstrap: 'auto',
-  releaseOnExit: true,
-  stopOnSignal: true,
-})
+const peer = await createPeer({ cluster, runAs: 'replica' })
 await peer.ready()
 
 const settings = await config(peer, '/settings', { schema, defaults: { rateLimit: 100 } })

@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net'
 import type { INestApplication } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 import { ExpressAdapter } from '@nestjs/platform-express'
-import { createPeer, optionsFromEnv } from 'quorate'
+import { createPeer } from 'quorate'
 import { AppModule } from './app.module.ts'
 import { ReportsController } from './reports.controller.ts'
 
@@ -16,14 +16,12 @@ const server = createServer(adapter.getInstance())
 let app: INestApplication | undefined
 const peer = await createPeer({
   cluster: CLUSTER,
-  bootstrap: 'auto',
-  releaseOnExit: true,
+  runAs: 'replica',
   stopOnSignal: {
     close: [() => app?.get(ReportsController).endStreams(), server],
     // This runs Nest's shutdown hooks, which close the database. Do not call enableShutdownHooks().
     afterDrain: [() => app?.close()],
   },
-  ...optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' }),
 })
 app = await NestFactory.create(AppModule.with(peer), adapter)
 await app.init()

@@ -3,12 +3,7 @@ import { createPeer } from 'quorate'
 import { services } from 'quorate/recipes'
 
 const cluster = process.env.CLUSTER ?? 'service-registry'
-const peer = await createPeer({
-  cluster,
-  bootstrap: 'auto',
-  releaseOnExit: true,
-  stopOnSignal: true,
-})
+const peer = await createPeer({ cluster, runAs: 'replica' })
 await peer.ready()
 const greeters = services(peer, 'greeter')
 

@@ -10,12 +10,7 @@ await once(server.listen(0, '127.0.0.1'), 'listening')
 const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 
 const cluster = process.env.CLUSTER ?? 'service-registry'
-const peer = await createPeer({
-  cluster,
-  bootstrap: 'auto',
-  releaseOnExit: true,
-  stopOnSignal: true,
-})
+const peer = await createPeer({ cluster, runAs: 'replica' })
 await peer.ready()
 await services(peer, 'greeter').announce(url)
 console.log(`process ${process.pid} serves ${url}`)

@@ -24,6 +24,7 @@ spec:
       serviceAccountName: orders
       # The preStop hook's 5 s, the drain's 20 s, and up to 50 s for late jobs, afterDrain and stop().
       terminationGracePeriodSeconds: 75
+      # With the container's, this passes the `restricted` level of Pod Security.
       securityContext:
         runAsNonRoot: true
         seccompProfile: { type: RuntimeDefault }
@@ -78,7 +79,6 @@ spec:
             - { name: QUORATE_LISTEN, value: "0.0.0.0:7400" }
             - { name: QUORATE_KUBERNETES, value: app=orders }
             - { name: QUORATE_LAN, value: "false" }
-            - { name: QUORATE_CRASH_EVIDENCE, value: lifelines }
             - { name: QUORATE_LIMITS, value: storeBytes=16777216 }
             # Kubernetes 1.35 copies this label from the node. Without it, the peer has no zone.
             - name: QUORATE_ZONE

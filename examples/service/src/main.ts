@@ -1,22 +1,15 @@
 import { createServer } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createPeer, optionsFromEnv } from 'quorate'
+import { createPeer } from 'quorate'
 import { healthChecks, prometheusMetrics } from 'quorate/metrics'
 import { counter, lock, queue } from 'quorate/recipes'
 
-const log = (fields = {}, message = '') => console.log('%s', message, fields)
 const server = createServer()
-const options = optionsFromEnv(process.env, { required: process.env.NODE_ENV === 'production' })
 export const peer = await createPeer({
   cluster: 'orders',
-  bootstrap: 'auto',
-  logger: { debug() {}, info: log, warn: log, error: log },
-  releaseOnExit: true,
-  stopOnSignal: { close: [server], leaveOn: 'SIGUSR2' },
-  worker: options.timing === 'datacenter',
-  ...options,
+  runAs: 'replica',
+  stopOnSignal: { close: [server] },
 })
-peer.on('fatal', () => process.exit(1)) // your supervisor restarts the process
 const health = healthChecks(peer)
 const metrics = prometheusMetrics(peer)
 
@@ -26,7 +19,7 @@ mails.process(
     await sleep(200, undefined, { signal }) // stands for your mail server
     console.log(`confirmed order ${value}`)
   },
-  { keepFailed: { count: 1_000 } },
+  { attempts: 20, maxCrashes: 3, timeoutMs: 30_000, keepFailed: { ms: 7 * 86_400_000 } },
 )
 
 function takeOrder(customer = 'guest') {
@@ -36,7 +29,7 @@ function takeOrder(customer = 'guest') {
       await mails.put(order, { signal })
       return order
     },
-    { signal: AbortSignal.timeout(5_000) },
+    { waitMs: 5_000, timeoutMs: 10_000 },
   )
 }
 
@@ -50,7 +43,7 @@ server.on('request', async (request, response) => {
     return response.end(`${await takeOrder(headers.from)}\n`)
   } catch (error) {
     console.error(error)
-    return response.writeHead(500).end() // the order may exist
+    return response.writeHead(Object(error).outcome === 'not-applied' ? 503 : 500).end()
   }
 })
 

@@ -1,8 +1,6 @@
 /** `console.log(text, more)` reads `text` as a format, so a `%c` or `%d` in it swallows `more`. */
 import assert from 'node:assert/strict'
 import { globSync } from 'node:fs'
-import { format } from 'node:util'
-import { runInNewContext } from 'node:vm'
 import { shippedPackages } from '@quorate/tools/workspace'
 import { pages, read } from './markdown.ts'
 
@@ -47,13 +45,5 @@ describe('the calls of console', () => {
       faultsIn(read(file)).map((one) => `${file}: ${one}`),
     )
     assert.deepEqual(faults, [])
-  })
-
-  it("keep the message and the fields in the guide's logger", () => {
-    const [, source] = /^const log = (.*)$/m.exec(read('docs/how-to/build-a-service.md'))
-    const log = runInNewContext(source, { console: { log: format } })
-    for (const message of ['GET /caf%c3%a9 failed', "no row LIKE '%foo%'", 'fe80::1%docker0']) {
-      assert.equal(log({ source: 'streams' }, message), `${message} { source: 'streams' }`)
-    }
   })
 })

@@ -3,7 +3,15 @@
  * Three folders and three ports on loopback stand for the three machines.
  */
 import assert from 'node:assert/strict'
-import { cpSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { uniqueCluster } from '@quorate/test-support/peers'
@@ -71,10 +79,24 @@ describe('the path from the README to production, as a reader follows it', funct
 
   it('takes an order on one machine', async () => {
     const one = await machine(guide)
-    const service = one.run(alone)
+    const service = one.run(`exec ${alone}`)
     await service.prints('is ready')
     assert.equal(await order(one), '1\n')
     await service.prints('confirmed order 1')
+    service.signal('SIGINT')
+    assert.deepEqual(await service.ends(), { code: null, signal: 'SIGINT' })
+    assert.equal(service.stderr, '')
+  })
+
+  it('restarts under node --watch, after the job in progress', async () => {
+    const one = await machine(guide)
+    const service = one.run('exec node --watch main.mjs')
+    await service.prints('is ready')
+    assert.equal(await order(one), '1\n')
+    appendFileSync(join(one.folder, 'main.mjs'), "\nconsole.log('edited')\n")
+    await service.prints(/confirmed order 1.*edited/s)
+    assert.equal(await order(one), '1\n')
+    assert.equal(service.stderr, '')
   })
 
   it('refuses to start in production if the variables do not arrive', async () => {

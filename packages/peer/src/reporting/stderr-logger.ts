@@ -56,7 +56,7 @@ const ignore = () => {}
 /** Writes at once, unlike a process warning, which an exit loses and `--no-warnings` hides. */
 function print(level: string, message: string, fields: object = {}): void {
   const { err, ...rest } = fields as { err?: unknown }
-  const details = Object.entries(rest)
+  const details = Object.entries({ ...rest, code: Object(err).code })
     .filter(
       ([, value]) => value !== undefined && !(typeof value === 'string' && message.includes(value)),
     )

@@ -39,11 +39,14 @@ describe('the default logger of a replica', () => {
     ])
   })
 
-  it("prints an error's stack and causes, but not its other fields", () => {
+  it("prints an error's code, stack and causes, but not its other fields", () => {
     const cause = new AggregateError([new Error('connection refused')])
-    const err = Object.assign(new Error('fetch failed', { cause }), { token: 'hunter2' })
+    const err = Object.assign(new Error('fetch failed', { cause }), {
+      code: 'E_X',
+      token: 'hunter2',
+    })
     const [text] = printed((log) => log({ err }, 'a job failed'))
-    assert.match(text, /fetch failed\n +at .*Caused by Error: connection refused/s)
+    assert.match(text, /code='E_X'\n.*fetch failed\n +at .*Caused by Error: connection refused/s)
     assert.doesNotMatch(text, /hunter2/)
   })
 
