@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { unsupportedReason } from '@quorate/test-support/net/namespaces'
 import { exampleStarter } from '../examples/example-process.ts'
 import { blocksOf } from '../repo/docs/terminals.ts'
-import { installBeside } from './project.ts'
+import { installBeside, withoutRunner } from './project.ts'
 
 const library = '@opentelemetry/auto-instrumentations-node'
 
@@ -31,6 +31,7 @@ await lock(peer, 'job').run(async () => {
 })`
 
 const env = {
+  ...withoutRunner,
   OTEL_NODE_RESOURCE_DETECTORS: 'none',
   OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:4318',
   OTEL_EXPORTER_OTLP_PROTOCOL: 'http/json',

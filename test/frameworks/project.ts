@@ -11,7 +11,7 @@ const tarball = `quorate-${manifestIn(root).version}.tgz`
 
 export const withoutTelemetry = { NEXT_TELEMETRY_DISABLED: '1', DO_NOT_TRACK: '1' }
 
-/** Unsets the test runner's own variables, of which `optionsFromEnv` would warn. */
+/** Unsets the test runner's own variables, of which `runAs` would warn. */
 export const withoutRunner = Object.fromEntries(
   Object.keys(process.env)
     .filter((name) => name.startsWith('QUORATE_'))

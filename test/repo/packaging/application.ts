@@ -107,6 +107,12 @@ await createPeer(ofScript)
 await createPeer(optionsFromEnv(process.env, { script: true }))
 await sharedPeer(optionsFromEnv(process.env, { required: true }))
 await createPeer({ cluster: 'typed', ...optionsFromEnv(process.env, { required: true }) })
+await createPeer({ runAs: 'script' })
+await sharedPeer({ runAs: 'replica', stopOnSignal: { close: [() => {}] } })
+// @ts-expect-error: there is no such role
+await createPeer({ cluster: 'typed', runAs: 'service' })
+// @ts-expect-error: the option is misspelt
+await createPeer({ runAs: 'replica', secrt: 'a' })
 // @ts-expect-error: only the variables may lack the cluster's name
 await createPeer({ bootstrap: 'auto' })
 const held = await lock(peer, 'a').acquire()
