@@ -1,0 +1,40 @@
+/**
+ * A store for express-rate-limit. Each window of the wall clock has its own key. With one key for
+ * all windows, a steady visitor would be locked out, because each addition restarts a key's TTL.
+ */
+import type { Store } from 'express-rate-limit'
+import { type Peer, pathSegment } from 'quorate'
+
+/** Give each limiter its own `name`. */
+export function rateLimitStore(peer: Peer, name: string, { timeoutMs = 5_000 } = {}): Store {
+  let windowMs = 60_000
+  const windowNow = () => Math.floor(Date.now() / windowMs)
+  const pathOf = (key: string, window: number) =>
+    `/hits/${pathSegment(name)}/${windowMs}-${window}/${pathSegment(String(key))}`
+
+  async function add(key: string, delta: bigint) {
+    const window = windowNow()
+    const options = { ttlMs: Math.ceil(windowMs), signal: AbortSignal.timeout(timeoutMs) }
+    const result = await peer.state.tryAdd(pathOf(key, window), delta, options)
+    if (result === undefined) throw new Error('a peer is too old to count requests; upgrade it')
+    // The sum is too low if a request is taken back after `resetKey`.
+    const totalHits = Math.max(1, Number(result.sum))
+    return { totalHits, resetTime: new Date((window + 1) * windowMs) }
+  }
+
+  return {
+    prefix: `${name}/`,
+    init(options) {
+      windowMs = options.windowMs
+    },
+    increment: (key) => add(key, 1n),
+    // The library calls this only before the `resetTime` of the request that it takes back.
+    async decrement(key) {
+      await add(key, -1n)
+    },
+    async resetKey(key) {
+      const signal = AbortSignal.timeout(timeoutMs)
+      await peer.state.delete(pathOf(key, windowNow()), { force: true, signal })
+    },
+  }
+}
