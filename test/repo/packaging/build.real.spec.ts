@@ -50,6 +50,7 @@ const copyable = [
   'peer/src/messages/records.ts',
   'peer/src/messages/request-errors.ts',
   'peer/src/reporting/nearest-names.ts',
+  'peer/src/state/path-segment.ts',
   'peer/src/views/codecs.ts',
   'peer/src/views/json-text.ts',
 ]
