@@ -12,9 +12,8 @@ import type { PeerOptions } from '../options/peer-options.ts'
 export type EnvOptions = [Partial<PeerOptions> & { readonly '~env': undefined }][0]
 
 /**
- * `PeerOptions`, or in a call also options whose `cluster` may come from a variable.
- * Nothing infers `T`, so a call gets its default, which
- * has the marker. Derived types, such as `Parameters<typeof createPeer>` or a fake, see its constraint.
+ * `PeerOptions`, or in a call also options whose `cluster` may come from a variable. Nothing infers `T`,
+ * so a call gets its default, which has the marker. Derived types, such as `Parameters<typeof createPeer>`, see its constraint.
  * A plain union would break those, and an overload would leave a wrapper's parameter without a type.
  */
 export type StartOptions<T> = [

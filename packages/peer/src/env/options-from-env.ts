@@ -12,6 +12,7 @@ import { slipInName, slipInValue } from './slips.ts'
 import { oneMachineAdvice, recordRead } from './start-warnings.ts'
 import { type Environment, secretNames, variablesIn } from './variables.ts'
 
+type Options = Partial<PeerOptions>
 type Row = readonly [option: string, parse: (text: string) => unknown]
 
 const asIs = (text: string) => text
@@ -90,19 +91,14 @@ export function optionsFromEnv(
 }
 
 /** `code` has the options beside `runAs`. Its host counts unless `QUORATE_LISTEN` is set. */
-export function readVariables(
-  source: Environment,
-  use: Use,
-  code?: PeerOptions,
-): Partial<PeerOptions> {
+export function readVariables(source: Environment, use: Use, code?: Options): Options {
   // A validated environment, such as envalid's, throws for a name that it lacks.
   const env = Object.fromEntries(Object.entries(source))
   // As the callback of `map()`, this function gets an index.
   const { required, script } = checkedUse(env, typeof use === 'number' ? {} : use)
   const variables = variablesIn(env)
-  const reader = code ? 'runAs' : 'optionsFromEnv()'
   for (const [name, text] of variables) {
-    const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables, reader)
+    const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables)
     if (slip !== undefined) warnOnce(source, slip)
   }
   recordRead(env)

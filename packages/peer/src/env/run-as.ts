@@ -8,12 +8,7 @@ import { readVariables } from './options-from-env.ts'
 import type { Environment } from './variables.ts'
 
 type Options = Partial<PeerOptions>
-
-type Default = readonly [
-  roles: readonly PeerOptions['runAs'][],
-  value: Options,
-  applies: (options: Options) => boolean,
-]
+type Default = [roles: string[], value: Options, applies: (options: Options) => boolean]
 
 /**
  * A default yields only where it cannot work, so that any other conflict gets its usual error.

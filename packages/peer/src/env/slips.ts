@@ -19,11 +19,7 @@ export function slipInValue(name: string, text: string): string | undefined {
 }
 
 /** Returns a warning about a name that is not in `known`, unless the command uses it. */
-export function slipInName(
-  name: string,
-  known: readonly string[],
-  reader: string,
-): string | undefined {
+export function slipInName(name: string, known: readonly string[]): string | undefined {
   if (ofCommand.test(name)) return undefined
   const suffixes = known.map((one) => one.replace('QUORATE', ''))
   const nearest = nearestNames(name.toUpperCase().replace('QUORATE', ''), suffixes).map(
@@ -31,5 +27,5 @@ export function slipInName(
   )
   const advice = didYouMean(nearest) ?? `the variables are ${known.join(', ')}`
   // A name can hold the rest of a line that lacks its equals sign.
-  return `${reader} ignores the unknown variable ${/^\w+/.exec(name)}; ${advice}`
+  return `Quorate ignores the unknown variable ${/^\w+/.exec(name)}; ${advice}`
 }

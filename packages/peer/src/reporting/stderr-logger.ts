@@ -51,8 +51,6 @@ function stackOf(error: unknown, depth = 0): string {
   return cause == null || depth === 3 ? text : `${text}\nCaused by ${stackOf(cause, depth + 1)}`
 }
 
-const ignore = () => {}
-
 /** Writes at once, unlike a process warning, which an exit loses and `--no-warnings` hides. */
 function print(level: string, message: string, fields: object = {}): void {
   const { err, ...rest } = fields as { err?: unknown }
@@ -70,6 +68,6 @@ function print(level: string, message: string, fields: object = {}): void {
   const { stderr } = process
   stderr.write(`quorate ${level}: ${text}\n`, (failure) => {
     // A full disk or a closed pipe would otherwise end the process.
-    if (failure && stderr.listenerCount('error') === 0) stderr.once('error', ignore)
+    if (failure && stderr.listenerCount('error') === 0) stderr.once('error', () => {})
   })
 }

@@ -55,10 +55,10 @@ describe('runAs', () => {
     }
   })
 
-  it('names itself in the warning about a misspelt variable', () => {
+  it('warns of a misspelt variable', () => {
     replica({}, { QUORATE_SEED: 'a:1' })
     const [text] = process.emitWarning.mock.calls[0].arguments
-    assert.match(text, /^runAs ignores the unknown variable QUORATE_SEED; .*QUORATE_SEEDS/)
+    assert.match(text, /^Quorate ignores the unknown variable QUORATE_SEED; .*QUORATE_SEEDS/)
   })
 
   describe('of a replica', () => {
