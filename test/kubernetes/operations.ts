@@ -62,7 +62,9 @@ async function rollingUpdate(service: Service, workload: Workload): Promise<void
     old.map(({ exitCode }) => exitCode),
     [143, 143, 143],
   )
-  for (const { output } of service.kubelet.pods) assert.doesNotMatch(output, /^quorate |Warning/m)
+  // The volumes of these tests really are in a temporary folder.
+  const warning = /^quorate (?!.*'temporary-storage')|Warning/m
+  for (const { output } of service.kubelet.pods) assert.doesNotMatch(output, warning)
 }
 
 export async function isRejected(service: Service, token: string): Promise<boolean> {
