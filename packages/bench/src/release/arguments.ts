@@ -14,14 +14,14 @@ const versions = Object.keys(commits).slice(1) as Version[]
 
 export interface Arguments {
   readonly version: Version
-  readonly rows: ReadonlySet<Group | (typeof ownGroups)[number] | 'script'>
+  readonly rows: ReadonlySet<Group | (typeof ownGroups)[number] | 'script' | 'job'>
   /** Undefined leaves the number to each row. */
   readonly rounds: number | undefined
   readonly isQuick: boolean
 }
 
 export const usage = `npm run bench -- release [--against VERSION] [--rows A,B] [--rounds N] [--quick]
-rows: ${ownGroups.join()} (the default), script, headline, or its parts ${headlineGroups.join()}`
+rows: ${ownGroups.join()} (the default), script, job, headline, or its parts ${headlineGroups.join()}`
 
 /** @throws Error that names the invalid argument. */
 export function readArguments(args: readonly string[]): Arguments {
@@ -46,6 +46,7 @@ export function readArguments(args: readonly string[]): Arguments {
   const named = chosen('--rows', values.rows, [
     ...ownGroups,
     'script',
+    'job',
     'headline',
     ...headlineGroups,
   ])

@@ -25,6 +25,7 @@ import { readArguments, usage } from './arguments.ts'
 import type { Experiment } from './experiment.ts'
 import { getOneKey } from './get.ts'
 import { idleWithLan, idleWithWorker } from './idle.ts'
+import { runJobs } from './job.ts'
 import { alternate, type Paired, pairedCells, pairedHead } from './paired.ts'
 import { canRun, headlineRows, sharesCluster, singleRows, usualRoundsOf } from './rows.ts'
 import { writeOneKey } from './script.ts'
@@ -58,6 +59,7 @@ if (wanted.has('idle')) await run(idleWithLan)
 if (wanted.has('idle') && canRun(version, 'datacenter')) await run(idleWithWorker)
 if (wanted.has('get')) await run(getOneKey)
 if (wanted.has('script')) await run(writeOneKey)
+if (wanted.has('job')) await run(runJobs)
 
 console.log(`\n${machine}`)
 console.log(
