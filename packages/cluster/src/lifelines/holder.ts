@@ -191,7 +191,11 @@ export class LifelineHolder implements Component {
   #stateWith(watchers: number): LifelineState {
     const { length } = this.#parts.state.configuration?.voters ?? []
     if (length > 0 && watchers >= majority(length)) return 'working'
-    const failed = [...this.#pairs.values()].filter(({ phase }) => phase !== 'watched')
+    // A voter that has died refuses lines too, which says nothing about the path to it.
+    const isAlive = (voter: PeerId) => this.#parts.membership.get(voter)?.status === 'alive'
+    const failed = [...this.#pairs].flatMap(([voter, pair]) =>
+      pair.phase !== 'watched' && isAlive(voter) ? pair : [],
+    )
     const problem = problems.find((one) => failed.some((pair) => pair.problem === one))
     if (problem !== undefined) return problem
     return failed.some(({ attempts }) => attempts > maxQuietAttempts) ? 'unreachable' : 'few-voters'

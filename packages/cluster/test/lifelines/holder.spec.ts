@@ -41,7 +41,7 @@ describe("the holder's side of lifelines", () => {
     const tell = (message) => holder.onMessage('voter', { type: 'admin', message }, 10_000)
     const line = (input) => holder.onInput({ type: 'lifeline', token: 't', ...input }, 10_000)
     tell({ lifelineOffer: { number: asked.length, token: 't', trialToken: '' } })
-    return { holder, actions, tell, line }
+    return { holder, parts, actions, tell, line }
   }
 
   it('needs no trial of the path to a voter that offers none', () => {
@@ -60,6 +60,20 @@ describe("the holder's side of lifelines", () => {
       const tags = tagsOf(holder.status.state)
       assert.equal(decodeTags(tags).lifelines, cause)
       assert.equal(Tags.decode(tags).lifelines, Tags.decode(tagsOf('unreachable')).lifelines)
+    })
+  }
+
+  for (const [status, state] of [
+    ['alive', 'unreachable'],
+    ['suspect', 'few-voters'],
+    ['dead', 'few-voters'],
+  ]) {
+    it(`reports "${state}" if it cannot dial a voter that is ${status}`, () => {
+      const { holder, parts, line } = dialling()
+      line({ event: 'lost', cause: 'unreachable' })
+      const member = parts.membership.get()
+      parts.membership.get = () => ({ ...member, status })
+      assert.equal(holder.status.state, state)
     })
   }
 
