@@ -20,7 +20,6 @@ export { drainingError } from './jobs/draining-error.ts'
 export { type JobHazards, jobHazardsKey, type StallWatch } from './jobs/job-hazards.ts'
 export { checkedSize, jsonFormat } from './messages/formats.ts'
 export { areTooMany, requestError } from './messages/request-errors.ts'
-export { describeMissing } from './model/quorum.ts'
 /** @internal */
 export { escapedWithin, hashedSegment, hashMark } from './state/path-segment.ts'
 export { type Codec, jsonCodec, textCodec } from './views/codecs.ts'

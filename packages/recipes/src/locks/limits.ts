@@ -1,6 +1,6 @@
 /** The time limits of a call to a lock: `waitMs` for the wait, and `timeoutMs` for the work. */
 import { type AbortOptions, type Peer, QuorateError } from '@quorate/peer'
-import { describeMissing, maxTimerMs } from '@quorate/peer/stateless'
+import { maxTimerMs } from '@quorate/peer/stateless'
 import { checkOptions, type RecipePeer, requireWhole } from '../arguments.ts'
 import { jobsOf } from '../peer/jobs.ts'
 import { type EitherSignal, eitherSignal } from '../waiting/either-signal.ts'
@@ -82,7 +82,8 @@ function obstacleTo({ peer, holders }: Resource): string {
   // An application's wrapper of a peer may lack it.
   const { quorum } = peer as Partial<Pick<Peer, 'quorum'>>
   if (quorum?.isAvailable === false) {
-    return `there is no quorum (${describeMissing(quorum)}); run quorate status`
+    const missing = quorum.missing.map(({ name }) => JSON.stringify(name)).join(', ')
+    return `there is no quorum${missing && ` (missing voters: ${missing})`}; run quorate status`
   }
   // The caller of a joint lock is itself first in the queues that do not block it.
   const peers = holders().flatMap((holder) => holder.peer ?? [])

@@ -68,7 +68,7 @@ describe('the limits of a lock', function () {
       cluster.isolate(cluster.members[0])
       for (const [waitMs, message] of [
         [50, /no quorum answered in time/],
-        [8_000, /there is no quorum \(.*3 voters, missing: /],
+        [8_000, /there is no quorum \(missing voters: "p2", "p3"\)/],
         [50, /there is no quorum/],
       ]) {
         const { error, ms } = await failure(of(peer).run(assert.fail, { waitMs }))
