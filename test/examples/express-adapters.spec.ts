@@ -75,7 +75,67 @@ describe("the Express example's", function () {
           })
         })
       }
+
+      for (const maxAge of [minute, 1_000 * minute]) {
+        it(`keeps a new maxAge of ${maxAge} ms, although a slow request calls ${end}`, async () => {
+          const [slow, other] = [await load(stores[0]), await load(stores[1])]
+          await advance(2 * minute)
+          // If only the cookie has changed, express-session calls `touch`.
+          other.cookie.maxAge = maxAge
+          await call(stores[1], 'touch', other)
+          if (end === 'set') slow.theme = 'dark'
+          slow.cookie.maxAge = ttlMs - 1 // its renewal, in which the clock can tick
+          await call(stores[0], end, slow)
+          assert.equal((await load(stores[2])).cookie.maxAge, maxAge)
+          now += maxAge - 1
+          assert.equal((await stored()).cookie, maxAge)
+          now += 1
+          assert.equal(await stored(), null)
+        })
+      }
     }
+
+    for (const expires of [false, null]) {
+      it(`keeps a session for a day if its cookie's expires is ${expires}`, async () => {
+        const data = await load(stores[0])
+        data.cookie.expires = expires
+        await call(stores[0], 'set', data)
+        now += 24 * 60 * minute - 1
+        assert.equal((await load(stores[1])).cookie.expires, null)
+        now += 1
+        assert.equal(await stored(), null)
+      })
+    }
+
+    it('takes a maxAge of a hundred years, which is longer than any TTL', async () => {
+      const originalMaxAge = 100 * 365 * 24 * 60 * minute
+      await call(stores[0], 'set', { cookie: { originalMaxAge }, user: 'bo' })
+      assert.deepEqual(await stored(), { cookie: originalMaxAge, user: 'bo' })
+    })
+
+    it('shows no session id in a path, which logs and the dashboard print', async () => {
+      await promisify(stores[0].set).call(stores[0], 'the-secret-id', { cookie: {} })
+      const { names } = await cluster.peers[0].state.children('/sessions')
+      assert.equal(names.length, 2)
+      assert.doesNotMatch(names.join(), /secret/)
+    })
+
+    it('creates no session with a touch', async () => {
+      const data = await call(stores[0], 'get')
+      await call(stores[1], 'destroy')
+      await call(stores[1], 'touch', data)
+      assert.equal(await stored(), null)
+    })
+
+    it('keeps a field named __proto__ as data', async () => {
+      const data = await load(stores[0])
+      data.form = JSON.parse('{ "__proto__": { "isAdmin": true } }')
+      Object.defineProperty(data, '__proto__', { value: { isAdmin: true }, enumerable: true })
+      await call(stores[0], 'set', data)
+      const again = await load(stores[1])
+      assert.deepEqual([again.isAdmin, again.form.isAdmin], [undefined, undefined])
+      assert.deepEqual(Object.keys(again.form), ['__proto__'])
+    })
 
     it('keeps a logout, although the request that created the session saves it again', async () => {
       await call(stores[0], 'destroy')
@@ -199,6 +259,14 @@ describe("the Express example's", function () {
       await b.decrement('ada')
       assert.equal((await a.increment('ada')).totalHits, 1)
     })
+
+    it('grants no extra requests for those that it takes back after a reset', async () => {
+      const stores = storesOf('login', minute)
+      await Promise.all(stores.map((store) => store.increment('ada')))
+      await stores[0].resetKey('ada')
+      await Promise.all(stores.map((store) => store.decrement('ada')))
+      for (const n of [1, 2, 3]) assert.equal((await stores[0].increment('ada')).totalHits, n)
+    })
   })
 
   describe('local cache', () => {
@@ -261,6 +329,27 @@ describe("the Express example's", function () {
       cluster.heal()
       await advance(30_000)
       assert.equal(await b.get('tea'), 2)
+    })
+
+    it('misses no invalidation that is sent before the sender knows of its handler', async () => {
+      const a = localCache(cluster.peers[0], 'prices', load)
+      await advance(1_000)
+      const b = localCache(cluster.peers[1], 'prices', load)
+      const first = b.get('tea')
+      price = 2
+      await a.invalidate('tea')
+      await advance(5_000)
+      assert.deepEqual([await first, await b.get('tea')], [1, 2])
+    })
+
+    it('takes a synchronous load', async () => {
+      assert.equal(await localCache(cluster.peers[0], 'prices', () => price).get('tea'), 1)
+    })
+
+    it('refuses a key that is no string, because 7 would not invalidate "7"', async () => {
+      const cache = localCache(cluster.peers[0], 'prices', load)
+      await assert.rejects(cache.get(7), /must be a string.*String\(id\)/)
+      await assert.rejects(cache.invalidate(7), /must be a string.*String\(id\)/)
     })
 
     it('keeps only the most recently used entries', async () => {

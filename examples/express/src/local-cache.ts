@@ -8,6 +8,11 @@ export interface LocalCache<Value> {
   invalidate(key: string): Promise<void>
 }
 
+/** The number 7 from a database would not invalidate the string '7' from a URL. */
+function checkKey(key: string): void {
+  if (typeof key !== 'string') throw new TypeError('a cache key must be a string; use String(id)')
+}
+
 /**
  * `maxAgeMs` limits how long a value stays stale if no invalidation comes: while this replica is cut
  * off, or if the writer crashed before it sent one.
@@ -15,7 +20,7 @@ export interface LocalCache<Value> {
 export function localCache<Value>(
   peer: Peer,
   name: string,
-  load: (key: string) => Promise<Value>,
+  load: (key: string) => Value | PromiseLike<Value>,
   { maxEntries = 10_000, maxAgeMs = 60_000 } = {},
 ): LocalCache<Value> {
   // An entry is added when its load starts. So an invalidation also removes a load in progress,
@@ -25,13 +30,14 @@ export function localCache<Value>(
   topic.handle((key) => void entries.delete(key), { onLoss: () => entries.clear() })
 
   function startLoad(key: string) {
-    const entry = { value: load(key), endsAt: performance.now() + maxAgeMs }
+    const entry = { value: Promise.resolve(load(key)), endsAt: performance.now() + maxAgeMs }
     entry.value.catch(() => entries.get(key) === entry && entries.delete(key))
     return entry
   }
 
   return {
     async get(key) {
+      checkKey(key)
       const cached = entries.get(key)
       const entry = cached && cached.endsAt > performance.now() ? cached : startLoad(key)
       entries.delete(key)
@@ -40,6 +46,7 @@ export function localCache<Value>(
       return await entry.value
     },
     async invalidate(key) {
+      checkKey(key)
       entries.delete(key) // a broadcast does not reach its sender
       await topic.broadcast(key)
     },

@@ -17,9 +17,7 @@ export function rateLimitStore(peer: Peer, name: string, { timeoutMs = 5_000 } =
     const options = { ttlMs: Math.ceil(windowMs), signal: AbortSignal.timeout(timeoutMs) }
     const result = await peer.state.tryAdd(pathOf(key, window), delta, options)
     if (result === undefined) throw new Error('a peer is too old to count requests; upgrade it')
-    // The sum is too low if a request is taken back after `resetKey`.
-    const totalHits = Math.max(1, Number(result.sum))
-    return { totalHits, resetTime: new Date((window + 1) * windowMs) }
+    return { sum: Number(result.sum), resetTime: new Date((window + 1) * windowMs) }
   }
 
   return {
@@ -27,10 +25,14 @@ export function rateLimitStore(peer: Peer, name: string, { timeoutMs = 5_000 } =
     init(options) {
       windowMs = options.windowMs
     },
-    increment: (key) => add(key, 1n),
+    async increment(key) {
+      const { sum, resetTime } = await add(key, 1n)
+      return { totalHits: Math.max(1, sum), resetTime }
+    },
     // The library calls this only before the `resetTime` of the request that it takes back.
     async decrement(key) {
-      await add(key, -1n)
+      const { sum } = await add(key, -1n)
+      if (sum < 0) await add(key, 1n) // `resetKey` had already taken the request back
     },
     async resetKey(key) {
       const signal = AbortSignal.timeout(timeoutMs)

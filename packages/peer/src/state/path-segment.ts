@@ -10,8 +10,8 @@ import { requireRule } from '../arguments/rules.ts'
 export const hashMark = '%%'
 
 /**
- * Returns a valid path segment of at most 200 bytes for any string, such as a URL or a session id:
- * `` `/sessions/${pathSegment(id)}` ``. Different strings give different segments, and a string
+ * Returns a valid path segment of at most 200 bytes for any string, such as a URL or an email address:
+ * `` `/codes/${pathSegment(email)}` ``. Different strings give different segments, and a string
  * gives the same segment in every release. A long string becomes its start and its SHA-256.
  */
 export function pathSegment(text: string): string {
