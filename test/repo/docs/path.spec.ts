@@ -31,6 +31,13 @@ describe('the path from the README to production', () => {
     assert.ok(words.length <= 6_500, `${words.length} words; move special cases to the reference`)
   })
 
+  it('starts a peer with runAs, and never with optionsFromEnv', () => {
+    assert.deepEqual(
+      path.filter((page) => read(page).includes('optionsFromEnv')),
+      [],
+    )
+  })
+
   it('counts in seconds, not in safety periods', () => {
     assert.deepEqual(
       path.filter((page) => read(page).includes('safety period')),
