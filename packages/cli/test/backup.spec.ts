@@ -5,7 +5,7 @@ import { atOnce } from '@quorate/replicated-state'
 import { parseToken } from '../src/arguments.ts'
 import { decodeBackup, encodeBackup } from '../src/backup/format.ts'
 import { restoreMarker } from '../src/backup/markers.ts'
-import { planRestore } from '../src/backup/plan.ts'
+import { neededBytes, planRestore } from '../src/backup/plan.ts'
 import { lastingKeys } from '../src/backup/selection.ts'
 import { countersFor } from '../src/backup/tokens.ts'
 
@@ -104,5 +104,13 @@ describe('A backup', () => {
     assert.throws(() => plan(false, ...keys, key('/new', '1')), /such as \/new;.*--replace/)
     assert.throws(() => plan(false, { ...keys[0], value: Buffer.from('newer') }), /--replace/)
     assert.deepEqual(plan(true, ...keys, key('/new', '1')), ['/new'])
+  })
+
+  it("needs space for a queue's pause, which stays until the restore ends", () => {
+    const bytesBeside = (name) => {
+      const keys = [{ path: `/recipes/queues/mail/${name}`, value: new Uint8Array() }]
+      return atOnce(neededBytes({ keys: [] }, { keys }))
+    }
+    assert.ok(bytesBeside('paused') > bytesBeside('other'))
   })
 })

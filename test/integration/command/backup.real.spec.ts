@@ -209,6 +209,22 @@ describe('quorate backup and restore', function () {
       await until('the worker goes on', () => seen.length > 0)
       assert.deepEqual(seen, ['new'])
     })
+
+    it(`ends a pause only when it has overwritten the items, with [${flags}]`, async () => {
+      const [old, next] = [await cluster(), await cluster()]
+      const [source, target] = [queue(old, 'jobs').text, queue(next, 'jobs').text]
+      const fill = (jobs, value) => Promise.all(Array.from({ length: 500 }, () => jobs.put(value)))
+      await target.pause()
+      await Promise.all([fill(source, 'saved'), fill(target, 'old')])
+      await succeed(old, 'backup', file)
+      const seen: string[] = []
+      await using _worker = target.process(({ value }) => seen.push(value), { concurrency: 100 })
+      await succeed(next, 'restore', file, '--replace', ...flags)
+      await until('no item is left', async () =>
+        Object.values(await target.counts()).every((count) => count === 0),
+      )
+      assert.deepEqual([[...new Set(seen)], seen.length], [['saved'], 500])
+    })
   }
 
   // The command of 0.2.0 wrote the file. Never regenerate it with later code.

@@ -75,13 +75,13 @@ export function* planRestore(backup: Omit<Backup, 'header'>, target: Target): Sl
     throw refusal(`the keys need ${sizes}; raise storeBytes with \`quorate reconfigure\``)
   }
   const obsolete = yield* filtered(existing, (key) => !isKept(key))
-  const deepestFirst = obsolete.map(({ path }) => path).reverse()
-  const others = yield* filtered(deepestFirst, (path) => !pausePath.test(path))
-  return others.concat(yield* filtered(deepestFirst, (path) => pausePath.test(path)))
+  return obsolete.map(({ path }) => path).reverse()
 }
 
-/** A queue's pause is deleted last, or its workers would start the items that are about to be deleted. */
-const pausePath = /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/paused$/
+/** A queue's pause stays until the restore ends, or its workers would start items that it replaces. */
+export function isPause(path: string): boolean {
+  return /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/paused$/.test(path)
+}
 
 /** Says which of the cluster's keys the restore loses; undefined if it loses none. */
 export function* replacementOf(backup: Contents, target: Scoped): Sliced<string | undefined> {
@@ -133,7 +133,8 @@ function ephemeralKeys(keys: readonly KeyValue[]): KeyValue[] {
 
 /** The size of the store just before the restore ends. */
 export function* neededBytes({ keys, parents = [] }: Contents, target: Target): Sliced<number> {
-  const all = [keys, ephemeralKeys(target.keys)].flat()
+  const pauses = yield* filtered(target.keys, ({ path }) => isPause(path))
+  const all = [keys, ephemeralKeys(target.keys), pauses].flat()
   const { subtree = rootPath, keptBytes = 0 } = target
   const otherBytes = keptBytes + markerBytes + Buffer.byteLength(markerValue('', subtree))
   if (target.hasRecords !== true) return (yield* storeBytesOf(all)) + otherBytes

@@ -21,7 +21,7 @@ import type { Contents } from './contents.ts'
 import type { Header } from './format.ts'
 import { hasLaterVersions, lossOfKeysOnly, oldBackupWarning, protectedNodeOf } from './losses.ts'
 import { markerValue, restoreMarker, restoreOwner } from './markers.ts'
-import { neededBytes, planRestore, refusal, replacementOf, type Target } from './plan.ts'
+import { isPause, neededBytes, planRestore, refusal, replacementOf, type Target } from './plan.ts'
 import { safeCounters } from './safe-counters.ts'
 import { confine, isWithin, splitAncestors } from './scope.ts'
 import { countersFor } from './tokens.ts'
@@ -254,7 +254,9 @@ async function write(restoring: Restoring, { method, obsolete }: Plan): Promise<
   const { peer, backup, ask, subtree = rootPath } = restoring
   const marker = Buffer.from(markerValue(backup.sha256, subtree))
   await ask((options) => peer.state.set(restoreMarker, marker, options))
-  await deleteKeys(restoring, obsolete)
+  const pauses = await inTurns(filtered(obsolete, isPause), restoring.signal)
+  const others = filtered(obsolete, (path) => !isPause(path))
+  await deleteKeys(restoring, await inTurns(others, restoring.signal))
   const { ancestors, own } = await inTurns(splitAncestors(backup, subtree), restoring.signal)
   if (method === 'nodes') {
     await createAncestors(restoring, ancestors)
@@ -262,6 +264,7 @@ async function write(restoring: Restoring, { method, obsolete }: Plan): Promise<
     await writeNodes(restoring, own, restoring.mayReplace || backup.header !== undefined)
     await raiseAncestorCounters(restoring, ancestors)
     // An ordinary deletion would change the restored Stat of the root.
+    for (const path of pauses) await operate(restoring, { deleted: [path] })
     return await operate(restoring, { deleted: [restoreMarker, restoreOwner] })
   }
   const keysAbove = ancestors.filter(({ version }) => version !== 0)
@@ -278,6 +281,7 @@ async function write(restoring: Restoring, { method, obsolete }: Plan): Promise<
       all.filter(({ path }) => isWithin(path, subtree)),
     )
   }
+  await deleteKeys(restoring, pauses)
   await ask((options) => peer.state.delete(restoreMarker, options))
 }
 
