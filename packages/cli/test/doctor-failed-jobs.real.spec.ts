@@ -35,9 +35,9 @@ describe("doctor's warnings about failed jobs", function () {
     await cluster.until(() => scheduleStatus(peer, 'report').history.length > length)
   }
 
-  function report(run) {
+  function report(run, options = {}) {
     const month = ((new Date().getUTCMonth() + 6) % 12) + 1
-    return scheduler(peer, 'report', { schedule: `0 0 1 ${month} *`, run })
+    return scheduler(peer, 'report', { schedule: `0 0 1 ${month} *`, run, ...options })
   }
 
   beforeEach(async () => {
@@ -59,6 +59,30 @@ describe("doctor's warnings about failed jobs", function () {
     await failItems('mail', 1, 'no mailbox')
     const [{ warning }] = await warnings()
     assert.match(warning, /mail has 2 failed items; the newest failed \d+s ago: .*no mailbox/)
+  })
+
+  it('last for 24 hours after retries that took hours', async () => {
+    const job = report(() => Promise.reject(new Error('no database')), { attempts: 20 })
+    await runOnce(job)
+    await cluster.advance(31 * hourMs)
+    assert.equal(scheduleStatus(peer, 'report').history[0].attempt, 20)
+    assert.deepEqual(await commands(), ['schedules report --run-now'])
+    await cluster.advance(2 * hourMs)
+    assert.deepEqual(await commands(), [])
+  })
+
+  it('include an old occurrence that fails while its schedule catches up', async () => {
+    const options = { schedule: '@daily', catchUp: 'all', attempts: 20 }
+    const first = report(() => {}, options)
+    await runOnce(first)
+    await first.stop()
+    await cluster.advance(49 * hourMs)
+    const failing = report(() => Promise.reject(new Error('no database')), options)
+    await cluster.until(() => scheduleStatus(peer, 'report').history[0].outcome === 'failed')
+    assert.deepEqual(await commands(), ['schedules report --run-now'])
+    await failing.stop()
+    await cluster.until(() => scheduleStatus(peer, 'report').peers === 0)
+    assert.deepEqual(await commands(), [])
   })
 
   it('say to start a replica if none has the schedule, and end when a run succeeds', async () => {

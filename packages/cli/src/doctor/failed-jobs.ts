@@ -1,11 +1,12 @@
 /** Warns of the queues and schedules with a recent failure. It reads only the newest failure of each. */
 import { itemsOf, queueFacts, type ReplicaView, scheduleFacts } from '@quorate/inspect'
-import { queueNames, scheduleNames } from '@quorate/recipes'
+import { queueNames, type ScheduleRun, scheduleNames } from '@quorate/recipes'
 import { readEach, type Warning } from '../stuck-queues.ts'
 import type { CommandLine } from '../terminal/command-line.ts'
 import { counted, shortened, shownDuration } from '../terminal/text.ts'
 
-const recentMs = 24 * 3_600_000
+const hourMs = 3_600_000
+const recentMs = 24 * hourMs
 const maxNamed = 10
 
 /** The newest failures come first. */
@@ -26,10 +27,12 @@ export async function failureWarnings(
     })),
   )
   const ofSchedules = await readEach(scheduleNames(view), signal, (name) => {
-    const { lastRun: run, peers } = scheduleFacts(view, name)
+    const { lastRun: run, peers, next } = scheduleFacts(view, name)
     if (run === undefined || run.outcome === 'succeeded') return []
+    // An occurrence that is caught up fails long after it was due. Any run may start a moment late.
+    const isCatchingUp = peers > 0 && next !== undefined && next.getTime() < nowMs - 60_000
     return {
-      atMs: run.at.getTime() + run.durationMs,
+      atMs: isCatchingUp ? nowMs : estimatedEndOf(run),
       schedule: name,
       warning: `the last run of the schedule ${name} ${run.outcome === 'failed' ? 'failed' : 'was interrupted'}; it was due ${told(run.at.getTime(), run.error)}`,
       remedy: `${peers > 0 ? 'remove the cause' : 'start a replica that has the schedule'}, and then run it again, unless it has attempts left`,
@@ -41,4 +44,12 @@ export async function failureWarnings(
   const warning = `${counted(recent.length, 'more job')} failed in the last 24 hours`
   const more = { warning, remedy: 'list them with quorate queues and quorate schedules' }
   return [...named.map(({ atMs: _, ...one }) => one), ...(recent.length > 0 ? [more] : [])]
+}
+
+/** A history has no start times, so this assumes attempts of equal length and the default backoff. */
+function estimatedEndOf({ at, attempt, durationMs }: ScheduleRun): number {
+  // The first 12 delays double from a second, and the others last an hour.
+  const doubled = Math.min(attempt - 1, 12)
+  const delaysMs = (2 ** doubled - 1) * 1_000 + (attempt - 1 - doubled) * hourMs
+  return at.getTime() + attempt * durationMs + delaysMs
 }
