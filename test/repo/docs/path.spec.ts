@@ -9,6 +9,10 @@ function linkedFrom(page, text) {
   return targets.map(([, target]) => posix.join(posix.dirname(page), target))
 }
 
+function wordsOf(page) {
+  return read(page).trim().split(/\s+/)
+}
+
 describe('the path from the README to production', () => {
   it('comes first in the index, and in the README before its first section', () => {
     const index = read('docs/README.md')
@@ -26,9 +30,18 @@ describe('the path from the README to production', () => {
     assert.deepEqual(next, path.slice(1))
   })
 
-  it('has at most 6,500 words', () => {
-    const words = path.flatMap((page) => read(page).trim().split(/\s+/))
-    assert.ok(words.length <= 6_500, `${words.length} words; move special cases to the reference`)
+  it('has at most 5,000 words', () => {
+    const words = path.flatMap(wordsOf)
+    assert.ok(words.length <= 5_000, `${words.length} words; move special cases to the reference`)
+  })
+
+  it('has a checklist of at most twelve items, on a page of at most 500 words', () => {
+    const page = 'docs/how-to/go-to-production.md'
+    const remedy = 'move a rule with a rare condition to docs/reference/special-conditions.md'
+    const items = section(read(page), '## Checklist').match(/^ *(\d+\.|[-*]) /gm) ?? []
+    assert.ok(items.length > 0 && items.length <= 12, `${items.length} items; ${remedy}`)
+    const words = wordsOf(page)
+    assert.ok(words.length <= 500, `${words.length} words; ${remedy}`)
   })
 
   it('starts a peer with runAs, and never with optionsFromEnv', () => {
