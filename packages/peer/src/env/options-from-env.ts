@@ -90,7 +90,10 @@ export function optionsFromEnv(
   return readVariables(source, use)
 }
 
-/** `code` has the options beside `runAs`. Its host counts unless `QUORATE_LISTEN` is set. */
+/**
+ * `code` has the options beside `runAs`. Its host counts unless `QUORATE_LISTEN` is set. If either
+ * side speaks of other machines, the other must not put a replica on loopback by accident.
+ */
 export function readVariables(source: Environment, use: Use, code?: Options): Options {
   // A validated environment, such as envalid's, throws for a name that it lacks.
   const env = Object.fromEntries(Object.entries(source))
@@ -110,10 +113,14 @@ export function readVariables(source: Environment, use: Use, code?: Options): Op
       if (text !== undefined) setAt(read, option, parsed(name, text, parse))
     }
     const { secondSecret, ...given } = read
-    // A port in a script's code would become a seed, which discards the code's discovery.
     const { host } = code?.listen ?? {}
-    if (host !== undefined) given.listen ??= script ? { host } : code?.listen
-    if (required && given.listen?.host === undefined) {
+    const isOnNetwork = host !== undefined && !parsers.isLoopbackHost(String(host))
+    const { seeds, dns, file, kubernetes, lan } = given.discovery ?? {}
+    if (isOnNetwork || (host !== undefined && !(seeds ?? dns ?? file ?? kubernetes ?? lan))) {
+      // A port in a script's code would become a seed, which discards the code's discovery.
+      given.listen ??= script ? { host } : code?.listen
+    }
+    if ((required || (isOnNetwork && !script)) && given.listen?.host === undefined) {
       throw refusal('QUORATE_LISTEN', variables.get('QUORATE_LISTEN'), requiredRule)
     }
     const options = script ? scriptOptions(given, code?.name) : given

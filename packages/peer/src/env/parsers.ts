@@ -1,4 +1,5 @@
 /** Parses the values of variables, and of the command's flags. The peer checks their ranges. */
+import { isLoopback } from '@quorate/runtime'
 import { given } from '../arguments/rules.ts'
 
 /** The caller adds the name of the variable or flag. `rule` completes "must be …". */
@@ -17,6 +18,10 @@ export function isOff(text: string): boolean {
 
 export function isOn(text: string): boolean {
   return /^(true|1|on|yes)$/i.test(text.trim())
+}
+
+export function isLoopbackHost(text: string): boolean {
+  return /^localhost$/i.test(text.trim()) || isLoopback(text.trim())
 }
 
 export function parseSwitch(text: string): boolean {

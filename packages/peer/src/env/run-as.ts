@@ -1,10 +1,11 @@
 /** The option `runAs`: reads the variables, and fills in the defaults of a replica or a script. */
 import { isMainThread } from 'node:worker_threads'
-import { isLoopback, lifelineObstacle } from '@quorate/runtime'
+import { lifelineObstacle } from '@quorate/runtime'
 import { given } from '../arguments/rules.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { stderrLogger } from '../reporting/stderr-logger.ts'
 import { readVariables } from './options-from-env.ts'
+import { isLoopbackHost } from './parsers.ts'
 import type { Environment } from './variables.ts'
 
 type Options = Partial<PeerOptions>
@@ -44,8 +45,7 @@ function requiresHost({ NODE_ENV = '', KUBERNETES_SERVICE_HOST }: Environment): 
 }
 
 function hasUseForLifelines(options: Options): boolean {
-  const host = hostOf(options)
-  if (host === 'localhost' || isLoopback(host)) return false
+  if (isLoopbackHost(hostOf(options))) return false
   return options.transport !== 'quic' && lifelineObstacle() === undefined
 }
 

@@ -136,6 +136,32 @@ describe('runAs', () => {
       assert.throws(() => replica(code, port), refusal('QUORATE_LISTEN'))
     })
 
+    it("refuses the code's loopback host for the variables of discovery", () => {
+      const variables = [
+        { QUORATE_SEEDS: 'orders-1:7400,orders-2:7400' },
+        { QUORATE_DNS: 'orders:7400' },
+        { QUORATE_LAN: 'true' },
+      ]
+      for (const host of ['127.0.0.1', 'localhost', '::1']) {
+        const code = { listen: { host, port: 7400 } }
+        for (const env of variables.flatMap((one) => [one, { ...one, ...production }])) {
+          assert.throws(() => replica(code, env), refusal('QUORATE_LISTEN'))
+          assert.ok(replica(code, { ...env, QUORATE_LISTEN: '127.0.0.1' }))
+        }
+        assert.deepEqual(replica(code, { ...production, QUORATE_LAN: 'off' }).listen, code.listen)
+      }
+    })
+
+    it("refuses a port alone, which would move it from the code's network to loopback", () => {
+      const env = { QUORATE_LISTEN: ':7401' }
+      for (const host of ['lan', '10.0.0.1', '0.0.0.0']) {
+        assert.throws(() => replica({ listen: { host } }, env), refusal('QUORATE_LISTEN'))
+      }
+      for (const host of [undefined, '127.0.0.1']) {
+        assert.deepEqual(replica({ listen: { host } }, env).listen, { port: 7401 })
+      }
+    })
+
     it('warns once of a missing host in a pod that tests', () => {
       process.env = { ...pod, NODE_ENV: 'test' }
       const { missingHost, mistakes } = startWarnings(replica({}, process.env))
@@ -206,6 +232,12 @@ describe('runAs', () => {
         assert.deepEqual([voter, bootstrap, storage], [false, undefined, undefined])
         assert.deepEqual([listen, exitsOnFatal], [{ host: '10.0.0.1', port: 0 }, undefined])
       }
+    })
+
+    it("leaves the code's loopback host to reach the replicas that a variable lists", () => {
+      const env = { ...machine, QUORATE_LISTEN: undefined }
+      assert.equal(script({ listen: { host: '127.0.0.1' } }, env).listen.host, '0.0.0.0')
+      assert.equal(script({ listen: { host: '10.0.0.9' } }, env).listen.host, '10.0.0.9')
     })
 
     it("requires no variable, and then keeps the code's name and discovery", () => {

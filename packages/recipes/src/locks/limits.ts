@@ -79,6 +79,7 @@ function waitTimeoutError(resource: Resource, waitMs: number): QuorateError {
 }
 
 function obstacleTo({ peer, holders }: Resource): string {
+  if (peer.state.session.status === 'closed') return 'this peer is stopping; use another replica'
   // An application's wrapper of a peer may lack it.
   const { quorum } = peer as Partial<Pick<Peer, 'quorum'>>
   if (quorum?.isAvailable === false) {

@@ -23,7 +23,7 @@ export interface ReadWriteLock extends Queued {
 
 /**
  * Returns the read-write lock with this name. A reader must release before it can write, because
- * two readers that upgraded would deadlock.
+ * two readers that upgraded would deadlock. It does not exclude a `lock` of the same name.
  */
 export function readWriteLock(peer: RecipePeer, name: string): ReadWriteLock
 export function readWriteLock(peer: RecipePeer, name: string, ...extra: unknown[]): ReadWriteLock {

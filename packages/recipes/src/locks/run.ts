@@ -73,12 +73,13 @@ async function runAsJob<Result>(
   checkRun(fn, options, run.limits)
   const jobs = jobsOf(resource.peer)
   const refusal = refusalOf(jobs)
-  if (refusal.aborted) await refuseIfStopped(resource.peer, options.signal)
-  refusal.throwIfAborted()
-  const end = jobs.begin(labelOf(resource))
   const { waitMs } = options
   const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
-  const { signal, release } = eitherSignal((limited ?? options).signal, refusal)
+  const ofCaller = (limited ?? options).signal
+  if (refusal.aborted) await refuseIfStopped(resource.peer, ofCaller).finally(limited?.release)
+  refusal.throwIfAborted()
+  const end = jobs.begin(labelOf(resource))
+  const { signal, release } = eitherSignal(ofCaller, refusal)
   try {
     for (;;) {
       const held = await take({ signal }, jobs.drainDeadline)

@@ -141,6 +141,19 @@ describe('the limits of a lock', function () {
     assert.equal((await failure(run)).error, 'mine')
   })
 
+  for (const hasDrained of [false, true]) {
+    it(`ends the wait on time while the peer stops ${hasDrained ? 'after' : 'without'} a drain`, async () => {
+      if (hasDrained) await done(peer.drain())
+      cluster.isolate(cluster.members[0])
+      const stopped = peer.stop()
+      await cluster.until('its session is closed', () => peer.state.session.status === 'closed')
+      const { error, ms } = await failure(lock(peer, 'a').run(assert.fail, { waitMs: 50 }))
+      assert.ok(ms < 100, `${ms} ms`)
+      assert.throws(() => assert.fail(error), waitTimeout('not-applied', /this peer is stopping/))
+      await done(stopped)
+    })
+  }
+
   it('ends 2,000 waits that share a signal, and leaves no key', async () => {
     await done(lock(other, 'a').acquire())
     const options = { waitMs: 1_000, signal: new AbortController().signal }
