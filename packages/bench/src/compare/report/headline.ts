@@ -190,7 +190,7 @@ export function deathCells(all: readonly Measured[]): string[][] {
     'Threw an uncaught exception': throwingHolders.map(lifelineLabelOf),
     'Was killed with `kill -9`': [holderKilled, leadingHolderKilled].map(lifelineLabelOf),
     'Lost its machine (measured by freezing the process)': frozenHolders.map(withLan),
-    'The same, with `sessionTimeoutMs: 2000`': shortSessions.map(({ label }) => label),
+    'The same, with `timing: { sessionTimeoutMs: 2000 }`': shortSessions.map(({ label }) => label),
   }
   return Object.entries(deaths).map(([title, labels]) => [
     title,
