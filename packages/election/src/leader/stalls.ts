@@ -42,8 +42,8 @@ export class Stalls {
   #stalling: readonly PeerId[] = []
   /** The voters that could do this peer's work as the leader; undefined if all could. */
   #successors: readonly PeerId[] | undefined
-  /** The longest stall from replacing a stalled leader until `until`. */
-  #inherited: { readonly until: Instant; ms: number } | undefined
+  /** The longest stall from replacing a stalled leader until `until`. It is kept only if stalls repeat. */
+  #inherited: { readonly until: Instant; ms: number; hasRepeated: boolean } | undefined
 
   constructor(
     id: PeerId,
@@ -62,10 +62,15 @@ export class Stalls {
 
   onStall(ms: number, successors: readonly PeerId[] | undefined, now: Instant): void {
     this.#successors = successors
-    this.#stalls.push({ ms: Math.min(ms, maxPeriodMs), endedAt: now })
     this.#forget(now)
+    const isFirst = this.#stalls.length === 0
+    this.#stalls.push({ ms: Math.min(ms, maxPeriodMs), endedAt: now })
     const inherited = this.#inherited
-    if (inherited !== undefined && now < inherited.until) inherited.ms = Math.max(inherited.ms, ms)
+    if (inherited === undefined) return
+    // Otherwise one chance stall after an election would excuse this leader for as long as it leads.
+    if (isFirst && !inherited.hasRepeated) inherited.ms = 0
+    if (now < inherited.until) inherited.ms = Math.max(inherited.ms, ms)
+    inherited.hasRepeated ||= this.repeatedMs(now) !== undefined
   }
 
   /** A leader has lost its lease while it was alive. `stalls` is undefined unless it kept stalling. */
@@ -75,7 +80,7 @@ export class Stalls {
     if (ms !== undefined) this.baseline.onLost(leader, ms, until)
     if (leader === this.#id) return
     const wasStalling = this.repeatedMs(now) !== undefined
-    this.#inherited = wasStalling ? undefined : { until, ms: 0 }
+    this.#inherited = wasStalling ? undefined : { until, ms: 0, hasRepeated: false }
   }
 
   /** A priority can bring the leadership back to this peer, so its own stalls make a baseline too. */

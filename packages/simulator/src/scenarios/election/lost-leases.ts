@@ -92,6 +92,37 @@ export const stallingVoters: Scenario[] = [
     },
   },
   {
+    name: 'a sick leader gives way although it stalled once when it took over',
+    run: (begin) => {
+      const script = begin()
+      script.bootstrap()
+      stallLeader(script)
+      const leader = script.settle()
+      script.pause(leader)
+      script.run(260)
+      script.resume(leader)
+      script.run(20_000)
+      script.check(script.leader() === leader, 'one stall does not cost the leadership')
+      outlastLease(script, leader)
+      script.check(script.leader() !== leader, 'it no longer leads')
+    },
+  },
+  {
+    name: 'a leader stays if its stalls came with the leadership, also after a long calm',
+    run: (begin) => {
+      const script = begin()
+      script.bootstrap()
+      stallLeader(script)
+      const leader = script.settle()
+      const end = throttle(script, leader, 260, 400, 0)
+      script.run(5_000)
+      end()
+      script.run(90_000)
+      outlastLease(script, leader)
+      script.check(script.leader() === leader, 'the next batch does not move the leadership')
+    },
+  },
+  {
     name: 'a leader without work gives way to a healthy voter, and not to a sick one',
     run: (begin) => {
       const script = begin()
@@ -256,4 +287,13 @@ function slowDown(script: Script): void {
     script.run(130)
   }
   script.check(script.peers.every(isOverloaded), 'all find the cluster overloaded')
+}
+
+/** Stalls the leader repeatedly, and then for just longer than its lease. */
+function outlastLease(script: Script, leader: SimulatedPeer): void {
+  const end = throttle(script, leader, 260, 400, 0)
+  script.run(3_200)
+  end()
+  throttle(script, leader, 344, 300, 100)
+  script.run(15_000)
 }
