@@ -6,7 +6,7 @@
  * that begin when a peer replaces a leader that lost its lease probably come with the leader's work.
  * So do those that an earlier leader had only while it led (see `WorkBaseline`). Both count only once
  * they have doubled, or the leadership would go round among the voters. If they have moved it a second
- * time, stalls of any length are the work's.
+ * time, stalls of any length are the work's. One or two stalls after an election are forgotten again.
  */
 import { type Instant, majority, type PeerId } from '@quorate/kernel'
 import type { VoterSet } from '../voting/voter-set.ts'
@@ -63,7 +63,7 @@ export class Stalls {
   onStall(ms: number, successors: readonly PeerId[] | undefined, now: Instant): void {
     this.#successors = successors
     this.#forget(now)
-    const isFirst = this.#stalls.length === 0
+    const isFirst = !this.#stalls.some((stall) => this.#endangersLease(stall.ms))
     this.#stalls.push({ ms: Math.min(ms, maxPeriodMs), endedAt: now })
     const inherited = this.#inherited
     if (inherited === undefined) return
