@@ -90,4 +90,6 @@ for (const [title, sample] of Object.entries(rows)) {
 }
 console.log(`${machine}; load average ${loadBefore} at the start\n`)
 console.log(markdown(['Per second', 'Quorate', `Redis ${version}`, 'Ratio'], table))
+// Redis ends with this process, and its clients would report that as an error.
+await Promise.all(systems.flat().map((replica) => replica.process.kill()))
 process.exit(0)
