@@ -26,15 +26,16 @@ const asHolder = (code: string) =>
 await Promise.all([peer.stop(), pool.end()])
 `
 
-const otherCalls = `import { DatabaseSync } from 'node:sqlite'
+const otherCalls = `import { DatabaseSync, type SQLInputValue } from 'node:sqlite'
 import pg from 'pg'
 import { type FencedUpdate, fencedUpdate } from 'quorate/recipes'
 declare const update: FencedUpdate
 const { text, values } = fencedUpdate(update)
-await new pg.Pool().query(text, values)
-await new pg.Pool().query<{ pages: number }>({ text: \`\${text} RETURNING pages\`, values })
-await new pg.Client().query(fencedUpdate(update))
-new DatabaseSync('').prepare(text).run(...values)
+await new pg.Pool().query(text, [...values])
+await new pg.Pool().query<{ pages: number }>({ text: \`\${text} RETURNING pages\`, values: [...values] })
+declare const frozen: readonly unknown[]
+export const fake: typeof fencedUpdate = () => ({ text, values: frozen })
+new DatabaseSync('').prepare(text).run(...(values as SQLInputValue[]))
 `
 
 describe('the guide to fencing in PostgreSQL', function () {

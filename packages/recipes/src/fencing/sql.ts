@@ -26,14 +26,9 @@ export interface FencedUpdate {
   readonly quote?: '"' | '`' | undefined
 }
 
-/**
- * SQL text and its values. The values of a `Statement<any>` have a type that every driver accepts.
- * `in out` keeps any other statement assignable to it, although its values are read-only.
- */
-export interface Statement<in out Value = unknown> {
+export interface Statement {
   readonly text: string
-  // biome-ignore lint/suspicious/noExplicitAny: each driver has its own type of values
-  readonly values: 0 extends 1 & Value ? any[] : readonly unknown[]
+  readonly values: readonly unknown[]
 }
 
 /** A name without special characters, optionally after its schema. */
@@ -49,10 +44,6 @@ const identifier = /^[A-Za-z_][A-Za-z0-9_]*(\.[A-Za-z_][A-Za-z0-9_]*)?$/
  *
  * @throws QuorateError ERR_QUORATE_OPTION: a name has special characters, or `where` is empty.
  */
-// biome-ignore lint/suspicious/noExplicitAny: see `Statement`
-export function fencedUpdate(update: FencedUpdate): Statement<any>
-/** The signature from which `ReturnType` derives. */
-export function fencedUpdate(update: FencedUpdate): Statement
 export function fencedUpdate(update: FencedUpdate): Statement {
   const { table, where, set, token, fenceColumn = 'fence', placeholder = '$1' } = update
   requireRule('token', token, isToken(token), 'a bigint from 0 to 2^63 - 1')
