@@ -11,7 +11,10 @@ export function tenureTags(
   { timing, localStatus, context }: ClusterParts,
   isReplica: boolean,
 ): Component {
-  let stayedAt: Instant | undefined
+  let joinedAt: Instant | undefined
+  // The timing can change later. A peer that catches up may even see its session before the current timing.
+  const stayedAt = (): Instant | undefined =>
+    joinedAt === undefined ? undefined : joinedAt + stayedPeriods * safetyPeriodOf(timing)
   const update = (changes: Partial<typeof localStatus>): void => {
     Object.assign(localStatus, changes)
     context.statusChanged()
@@ -24,13 +27,13 @@ export function tenureTags(
     },
     onState(effect, now) {
       if (isReplica || localStatus.hasStayed || effect.type !== 'session') return
-      if (effect.status === 'opened') stayedAt ??= now + stayedPeriods * safetyPeriodOf(timing)
+      if (effect.status === 'opened') joinedAt ??= now
     },
     work(now) {
-      if (!isDue(stayedAt, now)) return
-      stayedAt = undefined
+      if (!isDue(stayedAt(), now)) return
+      joinedAt = undefined
       update({ hasStayed: true })
     },
-    deadline: () => stayedAt,
+    deadline: stayedAt,
   }
 }

@@ -1,5 +1,5 @@
 /** Machines with disks come and go within the promise of V5. Guards the cluster's autopilot/conditions.ts. */
-import { economyTiming } from '@quorate/kernel'
+import { economyTiming, lanTiming } from '@quorate/kernel'
 import { addressAt } from '../../auto/orchestrator.ts'
 import { isReady } from '../../checkers/raft/replacements.ts'
 import { MachineHistory } from '../../faults/machine-history.ts'
@@ -15,6 +15,7 @@ import { dispatch } from '../../process-run.ts'
 import { LeaderWork } from '../../workload/leader-work.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Setting } from '../script.ts'
+import { reconfigure } from '../timing/datacenter.ts'
 
 /** Starts three replicas, and then adds the others one at a time. */
 function grown(started: Started, replicas: number): Started & { readonly history: MachineHistory } {
@@ -190,6 +191,41 @@ export const peersWithoutBootstrap: Scenario = {
     history.depart(peers[1], 'stop')
     history.run(3_000)
     script.check(operator.checker.voters.includes(guest.id), 'it votes')
+  },
+}
+
+/** Its safety period is 2 s, and that of the default is 5 s. */
+const fastTiming = { ...lanTiming, sessionTimeoutMs: 2_000 }
+
+export const stayedUnderFasterTiming: Scenario = {
+  name: 'a peer without bootstrap counts after six periods of a faster timing than it joined with',
+  run: (begin) => {
+    const { script, operator, peers, history } = start(begin, 3, { voters: 3 })
+    operator.checker.awaitReady(operator.add(false))
+    history.run(100)
+    reconfigure(script, peers[0], fastTiming)
+    history.run(6 * fastTiming.sessionTimeoutMs)
+    for (const peer of peers.slice(1)) {
+      script.check(history.checker.mayGo(peer), `${peer.name} may go`)
+      history.depart(peer, 'power')
+      history.run(2 * operator.checker.periodMs)
+    }
+    script.checkWrite(script.settle())
+  },
+}
+
+export const scriptUnderSlowerTiming: Scenario = {
+  name: 'a peer without bootstrap takes no vote early because it joined with a faster timing',
+  run: (begin) => {
+    const setting = { voters: 3, timing: fastTiming }
+    const { script, operator, peers, history } = start(begin, 3, setting)
+    const guest = operator.add(false)
+    operator.checker.awaitReady(guest)
+    reconfigure(script, peers[0], lanTiming)
+    history.run(2 * operator.checker.periodMs)
+    history.depart(peers[1], 'stop')
+    history.run(2 * operator.checker.periodMs)
+    script.check(!operator.checker.voters.includes(guest.id), 'it has no vote')
   },
 }
 
