@@ -51,16 +51,18 @@ export function newcomersOf(members: readonly Member[], cluster: string | undefi
 export class NewcomerStatus implements Component {
   readonly #parts: ClusterParts
   #hasLog = false
-  /** When this peer stops being a newcomer; undefined unless it is one. */
-  #until: Instant | undefined
+  /** Since when this peer is a newcomer; undefined unless it is one. */
+  #since: Instant | undefined
 
   constructor(parts: ClusterParts) {
     this.#parts = parts
     parts.localStatus.joinedAt = notJoinedYet
   }
 
+  /** Uses the current timing, so that no newcomer outlasts a later one when the timing changes. */
   deadline(): Instant | undefined {
-    return this.#until
+    if (this.#since === undefined) return undefined
+    return this.#since + newcomerPeriods * safetyPeriodOf(this.#parts.timing)
   }
 
   /** Initial voters replace no other peer, and voters with disks keep their votes in a restart. */
@@ -71,18 +73,18 @@ export class NewcomerStatus implements Component {
   }
 
   onState(effect: StateEffect, now: Instant): void {
-    const { localStatus, state, timing } = this.#parts
+    const { localStatus, state } = this.#parts
     if (effect.type !== 'session' || effect.status !== 'opened') return
     if (!this.#hasLog || localStatus.joinedAt !== notJoinedYet) return
-    this.#set(state.session?.handle ?? 0, now + newcomerPeriods * safetyPeriodOf(timing))
+    this.#set(state.session?.handle ?? 0, now)
   }
 
   work(now: Instant): void {
-    if (isDue(this.#until, now)) this.#set(0)
+    if (isDue(this.deadline(), now)) this.#set(0)
   }
 
-  #set(joinedAt: number, until?: Instant): void {
-    this.#until = until
+  #set(joinedAt: number, since?: Instant): void {
+    this.#since = since
     this.#parts.localStatus.joinedAt = joinedAt
     this.#parts.context.statusChanged()
   }

@@ -1,4 +1,5 @@
 /** Machines with disks come and go within the promise of V5. Guards the cluster's autopilot/conditions.ts. */
+import { decodeTags } from '@quorate/cluster'
 import { economyTiming, lanTiming } from '@quorate/kernel'
 import { addressAt } from '../../auto/orchestrator.ts'
 import { isReady } from '../../checkers/raft/replacements.ts'
@@ -201,10 +202,13 @@ export const stayedUnderFasterTiming: Scenario = {
   name: 'a peer without bootstrap counts after six periods of a faster timing than it joined with',
   run: (begin) => {
     const { script, operator, peers, history } = start(begin, 3, { voters: 3 })
-    operator.checker.awaitReady(operator.add(false))
+    const guest = operator.add(false)
+    operator.checker.awaitReady(guest)
     history.run(100)
     reconfigure(script, peers[0], fastTiming)
     history.run(6 * fastTiming.sessionTimeoutMs)
+    const tags = script.of(peers[0]).membership.get(guest.id)?.tags
+    script.check(tags !== undefined && decodeTags(tags).hasStayed === true, 'the leader counts it')
     for (const peer of peers.slice(1)) {
       script.check(history.checker.mayGo(peer), `${peer.name} may go`)
       history.depart(peer, 'power')

@@ -1,5 +1,7 @@
 /** Peers join an in-memory cluster whose voter set is complete (cluster/src/autopilot/newcomers.ts). */
+import { lanTiming } from '@quorate/kernel'
 import type { Scenario } from '../scenario.ts'
+import { reconfigure } from '../timing/datacenter.ts'
 
 export const joinersExit: Scenario = {
   name: 'peers without bootstrap take no vote from live voters',
@@ -40,6 +42,23 @@ export const replicasReplaced: Scenario = {
     script.check(voting.length === 2 && leader.voters?.length === 3, 'they have two of three votes')
     script.check(script.of(leader).election.term === term, 'there was no election')
     for (const old of [leader, ...others]) script.crash(old)
+    script.checkWrite(script.settle())
+    script.conclude()
+  },
+}
+
+export const replacedUnderFasterTiming: Scenario = {
+  name: 'votes stay with the latest newcomers, although earlier ones joined under a slower timing',
+  run: (begin) => {
+    const script = begin({ store: 'memory' })
+    const { leader } = script.bootstrap()
+    const earlier = script.startMany(2, { hasBootstrap: true })
+    script.run(3_000)
+    reconfigure(script, leader, { ...lanTiming, sessionTimeoutMs: 2_000 })
+    script.startMany(2, { hasBootstrap: true })
+    // This is more than six of the new safety periods, and less than six of the old ones.
+    script.run(20_000)
+    for (const peer of earlier) script.crash(peer)
     script.checkWrite(script.settle())
     script.conclude()
   },
