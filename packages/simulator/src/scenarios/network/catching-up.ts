@@ -182,6 +182,30 @@ export const staleRecord: Scenario = {
   },
 }
 
+export const evidenceOfEarlierRun: Scenario = {
+  name: 'catchUp keeps its broadcasts although the sender has crash evidence of an earlier run',
+  run: (begin) => {
+    const script = begin()
+    const { sender, receiver, messaging, broadcast, awaitCatchUp } = catchingUp(script)
+    script.crash(receiver)
+    script.until('it has evidence', () => script.of(sender).hasCrashed(receiver.id), 2_000)
+    // A link to the new run, or a relay after a second, would withdraw the evidence.
+    script.bar(sender, receiver)
+    script.bar(receiver, sender)
+    receiver.start()
+    messaging.take(script.runOf(receiver), true, true)
+    script.run(500)
+    script.isolate(receiver)
+    broadcast(15_000)
+    script.check(script.of(sender).hasCrashed(receiver.id), 'it still has the evidence')
+    script.heal()
+    script.run(3_000)
+    broadcast(200)
+    awaitCatchUp()
+    script.conclude()
+  },
+}
+
 export const frozenNeighbour: Scenario = {
   name: 'catchUp for a frozen receiver delays no other receiver',
   run: (begin) => {
