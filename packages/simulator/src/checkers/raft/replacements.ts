@@ -75,7 +75,9 @@ export class Replacements {
     const simulation = this.#simulation
     const { periodMs } = this
     const lacks = (kept: readonly PeerId[]) => kept.some((id) => !this.voters.includes(id))
-    if (simulation.until(() => lacks(off), 6 * periodMs))
+    // The leader measures this time, and its clock may be fast.
+    const keptMs = (6 * periodMs) / (1 + simulation.plan.timing.driftBound)
+    if (simulation.until(() => lacks(off), keptMs))
       simulation.report('V5', 'a voter has lost its vote within six safety periods')
     // Membership must notice the deaths, and a slow reading must show the removal.
     const listed = off.filter((id) => !delisted.includes(id))
