@@ -1,6 +1,6 @@
 /**
  * A2: a cluster's fencing tokens exceed all tokens that other clusters have had before, when it begins
- * and whenever it has a leader.
+ * and whenever it has a leader. If a stated limit let two run at once, that holds once they can have met.
  *
  * A3: a cluster is replaced only if it is in memory and a majority of its voters is dead or was
  * delisted, and then from the best log among the listed replicas.
@@ -24,6 +24,10 @@ export class Epochs implements Observer {
   readonly #limits: Limits
   /** The highest token of each cluster, in the order in which they began. */
   readonly #tokens = new Map<string, bigint>()
+  /** For each cluster, the others that a stated limit allowed beside it when it gave its highest token. */
+  readonly #ranBeside = new Map<string, readonly string[]>()
+  /** The clusters that a process has left for another. */
+  readonly #left = new Set<string | undefined>()
   /** The last configuration that each process had. */
   readonly #configurations = new Map<ProcessRun, Configuration>()
 
@@ -39,15 +43,21 @@ export class Epochs implements Observer {
     const token = tokenOf(watches.cursor.epoch, state.tree.revision)
     if (token === this.#tokens.get(clusterId)) return
     this.#tokens.set(clusterId, token)
+    const beside = [...this.#tokens.keys()].filter((other) => this.#limits.allows(clusterId, other))
+    this.#ranBeside.set(clusterId, beside)
     this.#checkToken(run, clusterId, token + 1n)
   }
 
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
-    if (notice.type === 'abandoned') this.#configurations.delete(run)
+    const before = this.#configurations.get(run)
+    if (notice.type === 'abandoned') {
+      this.#left.add(before?.foundingId)
+      this.#configurations.delete(run)
+    }
     if (notice.type !== 'configuration') return
     const { configuration } = notice
     const { foundingId } = configuration
-    const before = this.#configurations.get(run)
+    if (before?.foundingId !== foundingId) this.#left.add(before?.foundingId)
     this.#configurations.set(run, configuration)
     if (this.#tokens.has(foundingId)) return
     const isOfLatest = before?.foundingId === [...this.#tokens.keys()].at(-1)
@@ -66,8 +76,15 @@ export class Epochs implements Observer {
   #checkToken(run: ProcessRun, cluster: string, next: bigint): void {
     for (const [other, token] of this.#tokens) {
       if (other === cluster || next > token || this.#limits.excuses(cluster, other)) continue
+      if (this.#hasDiedUnseen(other, cluster)) continue
       return this.#simulation.report('A2', `${run.name} would give token ${next}, after ${token}`)
     }
+  }
+
+  /** Whether `other` ran beside `cluster` within a stated limit, and no process is left to tell of its tokens. */
+  #hasDiedUnseen(other: string, cluster: string): boolean {
+    if (!this.#ranBeside.get(other)?.includes(cluster) || this.#left.has(other)) return false
+    return this.#simulation.runs().every(({ host }) => host.cluster.clusterId !== other)
   }
 
   #checkRecovery(run: ProcessRun, { foundingId, voters }: Configuration): void {

@@ -74,15 +74,20 @@ export class Limits implements Observer {
   }
 
   /** Whether a stated limit allows these two clusters to run at once just now. */
-  excuses(a: string | undefined, b: string | undefined): boolean {
+  allows(a: string | undefined, b: string | undefined): boolean {
     const oldest = this.#simulation.world.now - this.#aftermathMs()
     const both = [a, b].flatMap((id) => this.#clusters.get(id ?? '') ?? [])
     // A recovery is started by a replica that the cluster knew, and whose silence it must notice.
     const areUnrelated = both[0]?.firstEpoch !== both[1]?.firstEpoch
-    const isExcused = both.some(
+    return both.some(
       ({ blindAt, returnedApartAt }) =>
         returnedApartAt > oldest || (areUnrelated && blindAt > oldest),
     )
+  }
+
+  /** Like `allows`, but also true while the list is wrong. Counts that a limit was reached. */
+  excuses(a: string | undefined, b: string | undefined): boolean {
+    const isExcused = this.allows(a, b)
     if (isExcused) this.#simulation.count('auto-limit-reached')
     return isExcused || this.isListWrong
   }
