@@ -7,7 +7,7 @@
  */
 import type { ClusterNotice } from '@quorate/cluster'
 import { comparePositions } from '@quorate/election'
-import { majority, tokenOf } from '@quorate/kernel'
+import { majority, never, safetyPeriodOf, tokenOf } from '@quorate/kernel'
 import { type Configuration, type Entry, epochOf } from '@quorate/replicated-state'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
@@ -24,8 +24,12 @@ export class Epochs implements Observer {
   readonly #limits: Limits
   /** The highest token of each cluster, in the order in which they began. */
   readonly #tokens = new Map<string, bigint>()
-  /** For each cluster, the others that a stated limit allowed beside it when it gave its highest token. */
-  readonly #ranBeside = new Map<string, readonly string[]>()
+  /**
+   * For each cluster, the others that worked beside it within a stated limit when it gave its highest
+   * token, and that have been cut off from it since then.
+   */
+  readonly #ranBeside = new Map<string | undefined, Set<string | undefined>>()
+  readonly #ledAt = new Map<string, number>()
   /** The clusters that a process has left for another. */
   readonly #left = new Set<string | undefined>()
   /** The last configuration that each process had. */
@@ -38,13 +42,20 @@ export class Epochs implements Observer {
   }
 
   readonly onStep = (run: ProcessRun): void => {
-    const { state, clusterId, watches } = run.host.cluster
+    const { state, clusterId, watches, settings } = run.host.cluster
+    this.#noteContacts(run)
     if (state.leading?.isReady !== true || clusterId === undefined || !run.host.isLeader) return
+    const { now } = this.#simulation.world
+    this.#ledAt.set(clusterId, now)
     const token = tokenOf(watches.cursor.epoch, state.tree.revision)
     if (token === this.#tokens.get(clusterId)) return
     this.#tokens.set(clusterId, token)
-    const beside = [...this.#tokens.keys()].filter((other) => this.#limits.allows(clusterId, other))
-    this.#ranBeside.set(clusterId, beside)
+    // A cluster that has a gap must raise its epoch without any contact.
+    const worksBeside = (other: string) =>
+      other !== clusterId &&
+      now - (this.#ledAt.get(other) ?? never) < safetyPeriodOf(settings.timing) &&
+      this.#limits.allows(clusterId, other)
+    this.#ranBeside.set(clusterId, new Set([...this.#tokens.keys()].filter(worksBeside)))
     this.#checkToken(run, clusterId, token + 1n)
   }
 
@@ -81,9 +92,18 @@ export class Epochs implements Observer {
     }
   }
 
+  #noteContacts({ host, machine }: ProcessRun): void {
+    const beside = this.#ranBeside.get(host.cluster.clusterId)
+    if (!beside?.size) return
+    for (const other of this.#simulation.runs()) {
+      const isOpen = this.#simulation.topology.isOpenBothWays(machine, other.machine)
+      if (isOpen && !other.process.isPaused) beside.delete(other.host.cluster.clusterId)
+    }
+  }
+
   /** Whether `other` ran beside `cluster` within a stated limit, and no process is left to tell of its tokens. */
   #hasDiedUnseen(other: string, cluster: string): boolean {
-    if (!this.#ranBeside.get(other)?.includes(cluster) || this.#left.has(other)) return false
+    if (!this.#ranBeside.get(other)?.has(cluster) || this.#left.has(other)) return false
     return this.#simulation.runs().every(({ host }) => host.cluster.clusterId !== other)
   }
 
