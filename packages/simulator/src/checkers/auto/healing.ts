@@ -6,6 +6,7 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import type { ClusterNotice } from '@quorate/cluster'
+import { never } from '@quorate/kernel'
 import type { Observer } from '../../observe/observer.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { ProcessRun } from '../../process-run.ts'
@@ -19,6 +20,8 @@ export class Healing implements Observer {
   operations = 0
   /** When a replica last declared one dead that the list has dropped. */
   declaredDeadAt = Number.NEGATIVE_INFINITY
+  /** When a replica that was writing last stopped for another cluster. */
+  gaveWayAt = Number.NEGATIVE_INFINITY
   /** Whether a process creates only ephemeral keys, as an application with nothing but locks does. */
   hasOnlyLocks: (run: ProcessRun) => boolean = () => false
   readonly #simulation: Simulation
@@ -38,6 +41,9 @@ export class Healing implements Observer {
       const { list, world } = this.#simulation
       if (list?.droppedAt.has(notice.member.address)) this.declaredDeadAt = world.now
     }
+    const isGivingUp = notice.type === 'mark' && notice.mark === 'auto-gave-up'
+    const { now } = this.#simulation.world
+    if (isGivingUp && now - (this.#wroteAt.get(run) ?? never) < 1_000) this.gaveWayAt = now
     // The orchestrator's own operations have negative ids.
     if (notice.type !== 'result' || notice.id < 0) return
     const { result } = notice

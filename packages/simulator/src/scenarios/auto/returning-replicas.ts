@@ -33,6 +33,32 @@ function suspendedReplicaReturns(store: 'memory' | 'durable'): Scenario {
 export const suspendedInMemory: Scenario = suspendedReplicaReturns('memory')
 export const suspendedOnDisk: Scenario = suspendedReplicaReturns('durable')
 
+/** Three waits follow each other: for the dead replica, for an unseen replacement, and for the loser's sessions. */
+export const returnBesideReplacement: Scenario = {
+  name: 'a cluster that returns without one replica waits one more period after it stops its replacement',
+  run: (begin) => {
+    const stage = new Stage(begin, { lagMs: 0 })
+    const { script, replicas } = stage
+    const [leader, other, dead] = replicas as Three
+    const { clusterId } = script.of(leader)
+    // A replica that returned as the leader would stop the replacement at once.
+    for (const peer of replicas) script.isolate(peer)
+    script.until('it has no leader', () => !stage.leads(leader), 2_000)
+    script.run(200)
+    for (const peer of replicas) script.suspend(peer)
+    script.heal()
+    stage.delist(...replicas)
+    const replacement = stage.run.orchestrator.add()
+    script.until('a replacement works', () => stage.leads(replacement), 30_000)
+    script.run(5_000)
+    dead.crash({ losesPower: true })
+    stage.relist(leader, other)
+    for (const peer of [leader, other]) script.resume(peer)
+    stage.expectHealing()
+    script.check(script.of(replacement).clusterId === clusterId, 'the older cluster has won')
+  },
+}
+
 /** Guards the excused addresses of `LeadPermit`. */
 export const deadNodeAndOutage: Scenario = {
   name: 'a majority that lost the list resumes although a dead replica stays listed',
