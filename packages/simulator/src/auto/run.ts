@@ -118,14 +118,16 @@ export class AutoRun {
    * A replica is missing once the readings lack it and it has been declared dead. The others remember
    * it for the cache time and two periods (`remembering`), and then wait for the lag and one period
    * (`waitToResume`). The fourth period is for the readings, the census and the election.
-   * If a working cluster gives way after that, the winner waits for its sessions (`waitForRivals`).
+   * If a working cluster gives way late, the winner waits one period for its sessions
+   * (`waitForRivals`). The loser then has half a period to join and write.
    */
   #waitsEndAt(periodMs: number): number {
     const { lagMs, cacheMs = lagMs } = this.#plan
     const droppedAt = Math.max(...this.list.droppedAt.values())
     const missingAt = Math.max(droppedAt + lagMs, this.healing.declaredDeadAt)
-    const periods = this.healing.gaveWayAt > missingAt ? 5 : 4
-    return missingAt + cacheMs + lagMs + periods * periodMs
+    const endsAt = missingAt + cacheMs + lagMs + 4 * periodMs
+    const loserWritesAt = this.healing.gaveWayAt + 1.5 * periodMs
+    return Math.max(endsAt, Math.min(loserWritesAt, endsAt + periodMs))
   }
 
   /** Runs `quorate keep` at this process. */

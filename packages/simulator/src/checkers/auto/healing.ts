@@ -41,7 +41,7 @@ export class Healing implements Observer {
       const { list, world } = this.#simulation
       if (list?.droppedAt.has(notice.member.address)) this.declaredDeadAt = world.now
     }
-    const isGivingUp = notice.type === 'mark' && notice.mark === 'auto-gave-up'
+    const isGivingUp = notice.type === 'mark' && notice.mark === 'auto-gave-up' && run.hasBootstrap
     const { now } = this.#simulation.world
     if (isGivingUp && now - (this.#wroteAt.get(run) ?? never) < 1_000) this.gaveWayAt = now
     // The orchestrator's own operations have negative ids.

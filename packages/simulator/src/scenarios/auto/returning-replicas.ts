@@ -1,7 +1,11 @@
 /** Automatic clusters that stop, and return when another may have run (A2, A4, A6). */
+import { lanTiming, safetyPeriodOf } from '@quorate/kernel'
 import { Stage } from '../../auto/stage.ts'
+import { holds } from '../../checkers/auto/holders.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
+
+const periodMs = safetyPeriodOf(lanTiming)
 
 type Three = [SimulatedPeer, SimulatedPeer, SimulatedPeer]
 
@@ -37,7 +41,7 @@ export const suspendedOnDisk: Scenario = suspendedReplicaReturns('durable')
 export const returnBesideReplacement: Scenario = {
   name: 'a cluster that returns without one replica waits one more period after it stops its replacement',
   run: (begin) => {
-    const stage = new Stage(begin, { lagMs: 0 })
+    const stage = new Stage(begin, { lagMs: 0, hasObserver: true })
     const { script, replicas } = stage
     const [leader, other, dead] = replicas as Three
     const { clusterId } = script.of(leader)
@@ -50,11 +54,29 @@ export const returnBesideReplacement: Scenario = {
     stage.delist(...replicas)
     const replacement = stage.run.orchestrator.add()
     script.until('a replacement works', () => stage.leads(replacement), 30_000)
+    const observer = script.simulation.addPeer('late-observer', false)
+    stage.separate([observer], replicas)
+    observer.start()
     script.run(5_000)
     dead.crash({ losesPower: true })
     stage.relist(leader, other)
     for (const peer of [leader, other]) script.resume(peer)
-    stage.expectHealing()
+    let wasHolding = false
+    // The observer never learns that its cluster has stopped.
+    script.simulation.watch({
+      onNotice: (run, notice) => {
+        const isGivingUp = notice.type === 'mark' && notice.mark === 'auto-gave-up'
+        if (!isGivingUp || run !== replacement.run) return
+        wasHolding = holds(script.runOf(observer))
+        script.isolate(observer)
+      },
+    })
+    const wroteAt = script.now + stage.run.expectHealing()
+    script.run(1_000)
+    const { declaredDeadAt, gaveWayAt } = stage.run.healing
+    script.check(wasHolding, 'the observer had a session of the replacement')
+    script.check(gaveWayAt - declaredDeadAt > 2.8 * periodMs, 'two waits came first')
+    script.check(wroteAt - gaveWayAt > 0.9 * periodMs, 'the third wait followed them')
     script.check(script.of(replacement).clusterId === clusterId, 'the older cluster has won')
   },
 }

@@ -22,6 +22,7 @@ import {
   deadNodeAndOutage,
   olderDataWins,
   partitionAsWinnerResumes,
+  returnBesideReplacement,
   suspendedInMemory,
   youngerDataWins,
 } from '../../../src/scenarios/auto/returning-replicas.ts'
@@ -60,6 +61,12 @@ export const autoMutations: readonly Mutation[] = [
     scenario: observerOfDelistedLeader,
     // The old leader also goes on with its lower tokens.
     alsoSeenBy: ['A2'],
+  },
+  {
+    invariant: 'A1',
+    name: 'a cluster that has stopped another does not wait for its sessions',
+    edits: edit('clauses/epoch', 'facts.rivalWorkingAt + facts.timeoutMs', 'facts.rivalWorkingAt'),
+    scenario: returnBesideReplacement,
   },
   {
     invariant: 'A1',
