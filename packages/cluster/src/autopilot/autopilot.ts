@@ -110,7 +110,7 @@ export class Autopilot implements Component {
     const { id, localStatus, context } = this.#parts
     this.#changes.work(this.#planner, now)
     const mayTransfer = this.#isLeading && !this.peers.isStopping
-    const rank = this.#idle.rankToBeat(mayTransfer, now)
+    const rank = this.#idle.rankToBeat(mayTransfer, () => this.peers.tagsOf(id), now)
     const isBusier =
       rank === undefined
         ? undefined

@@ -29,11 +29,11 @@ export class IdleLeader {
   #since: Instant | undefined
 
   /** The rank that a voter must exceed to take over now; undefined if this peer stays. */
-  rankToBeat(isLeading: boolean, now: Instant): number | undefined {
+  rankToBeat(isLeading: boolean, ownTags: () => Tags, now: Instant): number | undefined {
     const isIdle = isLeading && this.status !== 'active' && this.status !== 'draining'
     this.#since = isIdle ? (this.#since ?? now) : undefined
     if (this.#since === undefined || now < this.#since + maxIdleMs) return undefined
-    return this.status === 'never' ? ranks.nothing : ranks.handlers
+    return this.status === 'never' ? workRankOf(ownTags()) : ranks.handlers
   }
 
   dueAt(now: Instant): Instant | undefined {

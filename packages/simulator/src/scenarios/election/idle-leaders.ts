@@ -75,6 +75,16 @@ export const idleLeaders: Scenario[] = [
     },
   },
   {
+    name: 'the leadership does not go round among voters that have only handlers',
+    run: (begin) => {
+      const script = begin({})
+      script.bootstrap()
+      for (const peer of script.peers) handle(script, peer)
+      new LeaderWork(script.simulation, () => 'never')
+      checkStays(script)
+    },
+  },
+  {
     name: 'work at a learner or a lower priority moves nothing, and warns once',
     run: (begin) => {
       const script = begin({ priorities: [0, 0, -1], voters: 3 })
