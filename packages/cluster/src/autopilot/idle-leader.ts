@@ -1,7 +1,7 @@
 /**
  * Tells when a leader without `whileLeading` gives way to a voter of equal priority. It does so only
  * for a strictly higher rank, and no peer gossips a higher rank than it defends as the leader. So the
- * leadership does not come back.
+ * leadership does not come back while the ranks stay the same.
  */
 import type { Instant } from '@quorate/kernel'
 import type { LeaderWorkStatus } from '../contract/cluster.ts'

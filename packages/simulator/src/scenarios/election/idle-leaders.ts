@@ -75,7 +75,7 @@ export const idleLeaders: Scenario[] = [
     },
   },
   {
-    name: 'the leadership does not go round among voters that have only handlers',
+    name: 'the leadership does not go round among voters with handlers but no application',
     run: (begin) => {
       const script = begin({})
       script.bootstrap()
