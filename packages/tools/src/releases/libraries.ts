@@ -24,10 +24,14 @@ export function installedLibraries(commit: string): string {
   return folder
 }
 
-/** Installs ahead for test files that run a release, because their own network may lead nowhere. */
+/** Whether the test file names one of the functions that need `installedLibraries`. */
+export function needsReleasedLibraries(testFile: string): boolean {
+  const text = readFileSync(join(root, testFile), 'utf8')
+  return /\b(useRelease|builtRelease|unpackRelease|releasedProgram)\b/.test(text)
+}
+
+/** Installs ahead for test files that need it, because their own network may lead nowhere. */
 export function installLibrariesFor(testFiles: readonly string[]): void {
-  const runsRelease = (file: string) =>
-    readFileSync(join(root, file), 'utf8').includes('useRelease')
-  if (!testFiles.some(runsRelease)) return
+  if (!testFiles.some(needsReleasedLibraries)) return
   for (const commit of Object.values(commits).filter(hasCommit)) installedLibraries(commit)
 }
