@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { commits } from '@quorate/tools/releases/history'
 import { allTestFiles } from '@quorate/tools/testing/jobs'
 import { planOf } from '@quorate/tools/testing/plan'
 
@@ -29,14 +28,8 @@ describe('every run of CI', () => {
     assertHas(readers)
   })
 
-  it('upgrades from the first and the latest release, and runs other tests beside these two', () => {
-    const versions = Object.keys(commits)
-    const upgrades = files.flatMap((file) => /upgrade-from-(.*)\.real/.exec(file)?.[1] ?? [])
-    assert.deepEqual(upgrades, [versions[0], versions.at(-1)])
-    assert.equal(
-      jobs.find(({ name }) => name.includes('mixed-recipes')).releases,
-      'first-and-latest',
-    )
+  it('upgrades a cluster of the released version', () => {
+    assertHas(['test/integration/upgrades/rolling-upgrade.real.spec.ts'])
   })
 
   it("has the recipes' chaos without sabotage, which --everything adds", () => {

@@ -10,7 +10,7 @@ export type Version = keyof typeof commits
 const ownGroups = ['single', 'idle', 'get'] as const
 const headlineGroups = [...new Set(headlineRows.map(({ group }) => group))]
 /** The first release has no single package. */
-const versions = Object.keys(commits).slice(1) as Version[]
+const versions = Object.keys(commits) as Version[]
 
 export interface Arguments {
   readonly version: Version

@@ -3,7 +3,7 @@ import type { Member } from '@quorate/membership'
 import { supports } from '../members/feature-support.ts'
 
 /** The version in package.json, which a pure package cannot read. A test compares the two. */
-export const release = '0.10.0'
+export const release = '0.11.0'
 
 /** The release that introduced this feature also introduced reports. */
 export function answersReports(member: Member): boolean {

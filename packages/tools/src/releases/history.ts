@@ -4,18 +4,8 @@ import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '../root.js'
 
-/** The commit of each release, oldest first. */
-export const commits = {
-  '0.1.0': '2020659',
-  '0.2.0': '82fcc3bd',
-  '0.3.0': '44814967',
-  '0.4.0': 'd2d41de9',
-  '0.5.0': '3a1e31a6',
-  '0.6.0': '7f43c560',
-  '0.7.0': 'f53107d4',
-  '0.8.0': '7909e867',
-  '0.9.0': 'df0109b3',
-} as const
+/** The commit of each release that a running cluster can upgrade from, oldest first. */
+export const commits = { '0.10.0': 'ecc3a4e3' } as const
 
 /** Whether the git history has the commit. A shallow clone may lack it. */
 export function hasCommit(commit: string): boolean {

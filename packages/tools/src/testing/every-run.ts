@@ -2,7 +2,6 @@
  * What plain `.ci/run` takes of the long kinds. It must stay near 40 minutes on two cores, so it
  * leaves most tests of other programs, and of the tests themselves, to `--everything`.
  */
-import { commits } from '../releases/history.ts'
 import { alternating, type Job, matchesAny, partsOf, sampleOf, turnOf } from './jobs.ts'
 
 /** Only `--everything` and a named path run these files. */
@@ -10,7 +9,6 @@ const extended = [
   'packages/simulator/test/seeds.slow.*',
   'test/{browser,endurance,examples,frameworks,kubernetes,model}/**',
   'test/{monitoring,net,platforms,zookeeper}/**',
-  'test/integration/upgrades/upgrade-from-*',
   'test/repo/{packaging/install,tools}/**',
 ]
 
@@ -18,7 +16,6 @@ const extended = [
 const representatives = [
   'test/browser/dashboard.*',
   'test/examples/{fenced-lock,service}.*',
-  `test/integration/upgrades/upgrade-from-{0.1.0,${Object.keys(commits).at(-1)}}.*`,
   'test/net/{crashes,cuts,joining,lifelines}.*',
   'test/repo/packaging/install/tarball.*',
   'test/zookeeper/{clients,comparison}.*',

@@ -22,14 +22,13 @@ export interface Cost {
 const slowSeconds = 0.1
 
 /**
- * Words of the titles that always run, so that `npm test` starts processes, kills a leader,
- * hands over a lock and notices a new public name.
+ * Words of the titles that always run, so that `npm test` starts processes, kills a leader
+ * and hands over a lock.
  */
 export const essential: SlowTests = {
   'test/integration/cluster/crash-evidence.smoke.spec.ts': ['on crash evidence'],
   'test/integration/recipes/locks.smoke.spec.ts': ['a peer that stops releases its locks at once'],
   'test/integration/storage/restart.smoke.spec.ts': ['fail over when the leader is killed'],
-  'test/repo/compatibility/released-names.spec.ts': ['new-names.txt lists each name'],
 }
 
 /** Returns the list after a whole quick run: the listed tests that still exist, and those that were slow. */

@@ -1,15 +1,14 @@
-/** The rolling upgrades that every release from 0.2.0 on must pass. */
+/** Upgrades a running cluster from the real code of 0.10.0, one process at a time. */
 import assert from 'node:assert/strict'
 import { onTcpAlone } from '@quorate/test-support/each-transport'
-import type { Released } from '@quorate/test-support/released'
+import { useRelease } from '@quorate/test-support/released'
 import type { Peer } from 'quorate'
 import { RollingUpgrade, stores } from './rolling-upgrade.ts'
 
-export function testRollingUpgrades(release: Released): void {
-  onTcpAlone('with a rolling restart', 'its peers always use TCP', () => defineTests(release))
-}
+onTcpAlone('a rolling upgrade from 0.10.0', 'its peers always use TCP', function () {
+  this.timeout(180_000)
+  const release = useRelease('0.10.0')
 
-function defineTests(release: Released): void {
   it("in memory with 'auto' and a list of replicas keeps every write and a held lock", async () => {
     const setup = { store: 'in memory', bootstrap: 'auto', hasList: true } as const
     await using cluster = await RollingUpgrade.start(release, setup)
@@ -38,4 +37,4 @@ function defineTests(release: Released): void {
       })
     }
   }
-}
+})
