@@ -3,7 +3,7 @@ import { parseCrashEvidence, parseTiming } from '../src/arguments.ts'
 
 describe('the value of --timing', () => {
   it('is a preset or single times', () => {
-    for (const preset of ['local', 'fast', 'datacenter', 'lan', 'economy', 'wan']) {
+    for (const preset of ['local', 'datacenter', 'lan', 'economy', 'wan']) {
       assert.equal(parseTiming(` ${preset} `), preset)
     }
     assert.deepEqual(parseTiming('safetyPeriodMs=9000'), { safetyPeriodMs: 9_000 })

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createPeer, type Peer } from '@quorate/peer'
-import { ttlMsAtMost } from '@quorate/replicated-state'
+import { maxTtlMs } from '@quorate/replicated-state'
 import { capture } from '../src/backup/capture.ts'
 import { restoreMarker, restoreOwner } from '../src/backup/markers.ts'
 import {
@@ -186,7 +186,7 @@ describe('A restore of a subtree', function () {
     await restore({ peer: next, ask, progress: () => {}, backup, ...flags })
     for (const { state } of [peer, next]) {
       const ttls = containers.map(({ path }) => state.local.get(path)?.ttlMs)
-      assert.deepEqual(ttls, [60_000, ttlMsAtMost])
+      assert.deepEqual(ttls, [60_000, maxTtlMs])
     }
     assert.deepEqual(savedNodeAt(next, '/c/latch'), containers[1])
   })
@@ -217,9 +217,9 @@ describe('A restore of a subtree', function () {
         if (peer.state.local.get('/brief') === undefined) break
       }
       assert.deepEqual(statesIn(peer), [
-        ['container', ttlMsAtMost, 1n, false],
-        ['container', ttlMsAtMost, undefined, true],
-        ['container', ttlMsAtMost, undefined, false],
+        ['container', maxTtlMs, 1n, false],
+        ['container', maxTtlMs, undefined, true],
+        ['container', maxTtlMs, undefined, false],
       ])
     } finally {
       rmSync(storage.directory, { recursive: true })

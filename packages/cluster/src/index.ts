@@ -44,7 +44,7 @@ export {
   type LimitsPlan,
   limitsOf,
   type SettingsChange,
-  votersHaveDisks as areOfDisks,
+  votersHaveDisks,
 } from './settings/settings.ts'
 /** @internal */
 export { maxLeaderRequestWaitMs, maxLeaderWorkWaitMs } from './shutdown/leader-work.ts'

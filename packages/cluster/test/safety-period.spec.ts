@@ -70,7 +70,7 @@ describe('the safety period', () => {
     assert.equal(decodeSettings(shorter)?.maxSessionTimeoutMs, 5_000)
     assert.deepEqual(retimed(shorter, localTiming), shorter)
     assert.equal(decodeSettings(withoutFormerTimeout(shorter))?.maxSessionTimeoutMs, 3_000)
-    const same = retimed(encode(datacenterTiming), { ...datacenterTiming, beatMs: 20 })
+    const same = retimed(encode(datacenterTiming), { ...datacenterTiming, heartbeatMs: 20 })
     assert.equal(decodeSettings(same)?.maxSessionTimeoutMs, 1_000)
   })
 

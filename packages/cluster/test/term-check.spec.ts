@@ -292,7 +292,7 @@ describe('a heartbeat that comes by datagram', () => {
   function leaderAfterCopy(bench: Bench): PeerId | undefined {
     const heartbeat = (round: number) => election({ type: 'beat', term: 5, round })
     bench.receive('b', heartbeat(1))
-    bench.now += lanTiming.stickinessMs - 1
+    bench.now += lanTiming.electionTimeoutMs - 1
     const frame = encodeFrame({ clusterId, bootCounter: 1, parts: [heartbeat(2)] })
     const bytes = datagramKinds.heartbeatCopy.encode({ from: 'b', frame })
     bench.input({ type: 'datagram', from: address, bytes })

@@ -91,12 +91,12 @@ export type ElectionInput =
    * From now on, this peer's heartbeats ask for this stickiness if it exceeds the usual one, and its
    * lease grows with it. Undefined ends that. It needs `isReconfigurable`.
    */
-  | { readonly type: 'long-lease'; readonly stickinessMs: number | undefined }
+  | { readonly type: 'long-lease'; readonly electionTimeoutMs: number | undefined }
   /**
    * This peer is overloaded. It asks for this stickiness if it leads after a live leader has lost its
    * lease. Without a value, the overload is over. It needs `isReconfigurable`.
    */
-  | { readonly type: 'overload'; readonly stickinessMs?: number }
+  | { readonly type: 'overload'; readonly electionTimeoutMs?: number }
   /**
    * This peer has just stalled for at least `ms`. If only the leader keeps stalling, it gives way, provided
    * that one of `successors` is healthy. By default those are all voters.

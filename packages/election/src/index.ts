@@ -19,34 +19,26 @@
  * @packageDocumentation
  */
 
-export { Bootstrap, Bootstrap as Founding } from './bootstrap/bootstrap.ts'
+export { Bootstrap } from './bootstrap/bootstrap.ts'
 export type {
   BootstrapEffect,
-  BootstrapEffect as FoundingEffect,
   BootstrapInput,
-  BootstrapInput as FoundingInput,
-  BootstrapMark as FoundingMark,
+  BootstrapMark,
   BootstrapMessage,
-  BootstrapMessage as FoundingMessage,
-  BootstrapOptions as FoundingOptions,
-  BootstrapRecord as FoundingRecord,
-  BootstrapState as FoundingState,
+  BootstrapOptions,
+  BootstrapRecord,
+  BootstrapState,
   Proposal,
 } from './bootstrap/contract.ts'
 export {
   decodeBootstrapMessage,
-  decodeBootstrapMessage as decodeFoundingMessage,
   decodeBootstrapRecord,
-  decodeBootstrapRecord as decodeFoundingRecord,
   encodeBootstrapMessage,
-  encodeBootstrapMessage as encodeFoundingMessage,
   encodeBootstrapRecord,
-  encodeBootstrapRecord as encodeFoundingRecord,
 } from './bootstrap/wire.ts'
 export {
   comparePositions,
   maxPriority,
-  maxPriority as priorityAtMost,
   noPosition,
   type Position,
 } from './campaign/rank.ts'

@@ -72,7 +72,7 @@ export type ElectionMessage =
       readonly term: Term
       readonly round: number
       /** The stickiness on which the leader bases this round's lease. Earlier releases omit it. */
-      readonly stickinessMs?: number
+      readonly electionTimeoutMs?: number
       /** The length of the leader's stalls, while it keeps stalling. It asks for the receiver's. */
       readonly stallMs?: number
     }
@@ -81,7 +81,7 @@ export type ElectionMessage =
       readonly term: Term
       readonly round: number
       /** Repeats the heartbeat's value if it exceeds the usual one. Earlier releases omit it. */
-      readonly stickinessMs?: number
+      readonly electionTimeoutMs?: number
       /** The sender's longest recent stall, if it has one or was asked. Earlier releases omit it. */
       readonly stallMs?: number
     }

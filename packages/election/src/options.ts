@@ -12,7 +12,10 @@ import type { VoteRecord } from './wire/wire.ts'
 
 export interface ElectionOptions {
   readonly id: PeerId
-  readonly timing: Pick<Timing, 'beatMs' | 'leaseMs' | 'stickinessMs' | 'roundMs' | 'driftBound'>
+  readonly timing: Pick<
+    Timing,
+    'heartbeatMs' | 'leaseMs' | 'electionTimeoutMs' | 'roundMs' | 'driftBound'
+  >
   readonly random: Random
   /**
    * How to pick the voter that campaigns first when the leader is gone. `bully` asks all
@@ -41,14 +44,14 @@ export interface ElectionOptions {
  * Validates the timing. A lease that outlasts the voters' stickiness would allow two leaders (E3).
  */
 export function checkTiming(timing: ElectionOptions['timing']): void {
-  const longest = longestLeaseMs(timing.stickinessMs, timing.driftBound)
+  const longest = longestLeaseMs(timing.electionTimeoutMs, timing.driftBound)
   assert(
     timing.leaseMs <= longest,
-    `leaseMs (${timing.leaseMs}) must be at most stickinessMs minus the drift bound (${longest})`,
+    `leaseMs (${timing.leaseMs}) must be at most electionTimeoutMs minus the drift bound (${longest})`,
   )
   assert(
-    timing.beatMs > 0 && timing.beatMs < timing.leaseMs,
-    `beatMs (${timing.beatMs}) must be positive and less than leaseMs (${timing.leaseMs})`,
+    timing.heartbeatMs > 0 && timing.heartbeatMs < timing.leaseMs,
+    `heartbeatMs (${timing.heartbeatMs}) must be positive and less than leaseMs (${timing.leaseMs})`,
   )
   assert(timing.roundMs > 0, `roundMs (${timing.roundMs}) must be greater than zero`)
 }

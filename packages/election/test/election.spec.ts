@@ -5,7 +5,7 @@ import { Bench } from './support/harness.ts'
 
 const three = ['a', 'b', 'c']
 const last = { term: 4, index: 10 }
-const { stickinessMs, roundMs } = lanTiming
+const { electionTimeoutMs, roundMs } = lanTiming
 
 describe('election: a peer stops joining a cluster before its log arrives', () => {
   it('another peer may lead the same term in the next cluster', () => {
@@ -79,7 +79,7 @@ describe('election: campaigning', () => {
   })
 
   it('runs a pre-vote if the evidence is about an earlier leader', () => {
-    const bench = Bench.follower('b', three, 'c').wait(stickinessMs).tick()
+    const bench = Bench.follower('b', three, 'c').wait(electionTimeoutMs).tick()
     bench.receive('a', { type: 'pre-vote', term: 6, granted: true }).persisted()
     bench.receive('a', { type: 'vote', term: 6, granted: true })
     bench.input({ type: 'disconnected', peer: 'c' }).input({ type: 'crashed', peer: 'c' })
@@ -124,7 +124,7 @@ describe('election: campaigning', () => {
   })
 
   it('asks a higher-ranked voter first, and campaigns if that voter no longer outranks it', () => {
-    const bench = Bench.follower('a', three, 'c').wait(stickinessMs).tick()
+    const bench = Bench.follower('a', three, 'c').wait(electionTimeoutMs).tick()
     assert.deepEqual(bench.sent(), [{ to: 'b', type: 'ask', term: 5, last }])
     bench.receive('b', { type: 'answer', term: 5, outranks: false })
     assert.equal(bench.sent()[0]?.type, 'pre-vote-request')
@@ -160,7 +160,9 @@ describe('election: campaigning', () => {
 
   it('does not wait for a higher-ranked voter that is gone, cut off or believed dead', () => {
     for (const type of ['crashed', 'disconnected', 'not-alive'] as const) {
-      const bench = Bench.follower('a', ['a', 'b', 'c', 'd', 'e'], 'c').wait(stickinessMs).tick()
+      const bench = Bench.follower('a', ['a', 'b', 'c', 'd', 'e'], 'c')
+        .wait(electionTimeoutMs)
+        .tick()
       const asked = bench.sent().map(({ to }) => to)
       assert.deepEqual(asked, ['b', 'd', 'e'])
       for (const peer of ['b', 'd'])
@@ -177,7 +179,7 @@ describe('election: campaigning', () => {
     assert.deepEqual(bench.sent(), [{ to: 'a', type: 'answer', term: 5, outranks: false }])
     bench.receive('a', { type: 'ask', term: 5, last })
     assert.deepEqual(bench.sent(), [{ to: 'a', type: 'answer', term: 5, outranks: true }])
-    bench.wait(stickinessMs).tick()
+    bench.wait(electionTimeoutMs).tick()
     for (const peer of ['a', 'c']) {
       bench.receive(peer, { type: 'pre-vote', term: 6, granted: false }).forget()
     }
@@ -191,7 +193,7 @@ describe('election: campaigning', () => {
   it('a longer log outranks a higher id', () => {
     const bench = Bench.follower('a', three, 'c')
     bench.receive('b', { type: 'ask', term: 5, last: { term: 4, index: 9 } }).forget()
-    bench.wait(stickinessMs).tick()
+    bench.wait(electionTimeoutMs).tick()
     assert.equal(bench.sent()[0]?.type, 'pre-vote-request')
   })
 
@@ -199,12 +201,12 @@ describe('election: campaigning', () => {
     const bench = Bench.follower('a', three, 'c')
     bench.receive('b', { type: 'ask', term: 5, last: { term: 4, index: 9 } })
     bench.receive('c', { type: 'beat', term: 5, round: 2 }).forget()
-    bench.wait(stickinessMs).tick()
+    bench.wait(electionTimeoutMs).tick()
     assert.deepEqual(bench.sent(), [{ to: 'b', type: 'ask', term: 5, last }])
   })
 
   it('stickiness ends only on a tick, so heartbeats queued in the sockets come first', () => {
-    const bench = Bench.follower('b', three, 'c').wait(stickinessMs + 50)
+    const bench = Bench.follower('b', three, 'c').wait(electionTimeoutMs + 50)
     bench.receive('c', { type: 'beat', term: 5, round: 2 })
     bench.tick()
     assert.equal(bench.election.leader, 'c')
@@ -213,8 +215,8 @@ describe('election: campaigning', () => {
 
   it('drops a silent leader after one election timeout, and does not ask it', () => {
     const bench = Bench.follower('b', three, 'c')
-    assert.equal(bench.election.deadline(), bench.now + stickinessMs)
-    bench.wait(stickinessMs - 1).tick()
+    assert.equal(bench.election.deadline(), bench.now + electionTimeoutMs)
+    bench.wait(electionTimeoutMs - 1).tick()
     assert.deepEqual(bench.effects(), [])
     bench.wait(1).tick()
     assert.equal(bench.election.leader, undefined)
@@ -308,7 +310,7 @@ describe('election: votes', () => {
   })
 
   it('during stickiness, grants no vote or pre-vote and keeps the term', () => {
-    const bench = Bench.follower('b', three, 'c').wait(stickinessMs - 1)
+    const bench = Bench.follower('b', three, 'c').wait(electionTimeoutMs - 1)
     bench.receive('a', { ...request, term: 9 })
     bench.receive('a', { type: 'pre-vote-request', term: 9, last })
     assert.deepEqual(bench.sent(), [{ to: 'a', type: 'pre-vote', term: 9, granted: false }])
@@ -374,7 +376,7 @@ describe('election: votes', () => {
     for (const peer of ['a', 'c']) bench.input({ type: 'connected', peer })
     bench
       .input({ type: 'voters', voters: three })
-      .wait(stickinessMs - 1)
+      .wait(electionTimeoutMs - 1)
       .tick()
     bench.input({ type: 'crashed', peer: 'a' }).receive('c', request)
     assert.deepEqual(bench.sent(), [{ to: 'c', type: 'vote', term: 5, granted: false }])

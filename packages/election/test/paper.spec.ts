@@ -17,7 +17,7 @@ const last = { term: 4, index: 10 }
 describe('paper: bully', () => {
   it('a voter that finds the coordinator gone asks only the voters with a higher priority', () => {
     const bench = Bench.follower('c', ['a', 'b', 'c', 'd', 'e', 'f', 'g'], 'f')
-    bench.wait(lanTiming.stickinessMs).tick()
+    bench.wait(lanTiming.electionTimeoutMs).tick()
     assert.deepEqual(
       bench.sent().map(({ to, type }) => `${type} ${to}`),
       ['ask d', 'ask e', 'ask g'],
@@ -265,8 +265,8 @@ describe('paper: raft', () => {
   })
 
   it('§6.4.1 the lease is bounded by the drift of the clocks', () => {
-    const { leaseMs, stickinessMs, driftBound } = lanTiming
-    assert.ok(leaseMs / (1 - driftBound) <= stickinessMs / (1 + driftBound))
+    const { leaseMs, electionTimeoutMs, driftBound } = lanTiming
+    assert.ok(leaseMs / (1 - driftBound) <= electionTimeoutMs / (1 + driftBound))
   })
 
   it('§9.6 without a majority of pre-votes no term is raised', () => {

@@ -21,8 +21,8 @@ describe('the promise of a voter whose timing differs from the leader’s', () =
     return election
   }
 
-  function heartbeat(election: Election, round: number, stickinessMs: number) {
-    const message = { type: 'beat', term: 1, round, stickinessMs } as const
+  function heartbeat(election: Election, round: number, electionTimeoutMs: number) {
+    const message = { type: 'beat', term: 1, round, electionTimeoutMs } as const
     return election.step({ type: 'message', from: 'a', message }, round)
   }
 
@@ -46,7 +46,7 @@ describe('the promise of a voter whose timing differs from the leader’s', () =
     assert.equal(votesAt(election, 2_600), true)
   })
 
-  for (const [answer, stickinessMs, isLong] of [
+  for (const [answer, electionTimeoutMs, isLong] of [
     ['repeats it', 1_000, true],
     ['does not repeat it, as in earlier releases', undefined, false],
   ]) {
@@ -58,7 +58,7 @@ describe('the promise of a voter whose timing differs from the leader’s', () =
       }
       const hear = (message, now) => step({ type: 'message', from: 'a', message }, now)
       step({ type: 'connected', peer: 'a' }, 0)
-      step({ type: 'overload', stickinessMs: 1_000 }, 0)
+      step({ type: 'overload', electionTimeoutMs: 1_000 }, 0)
       // The first term ends without a lease.
       for (const [term, now] of [
         [1, 0],
@@ -68,7 +68,7 @@ describe('the promise of a voter whose timing differs from the leader’s', () =
         hear({ type: 'pre-vote', term, granted: true }, now)
         hear({ type: 'vote', term, granted: true }, now)
       }
-      hear({ type: 'beat-ack', term: 2, round: 1, stickinessMs }, 500)
+      hear({ type: 'beat-ack', term: 2, round: 1, electionTimeoutMs }, 500)
       assert.deepEqual(
         [550, 1_400, 1_450].map((now) => leader.isLeader(now)),
         [true, isLong, false],

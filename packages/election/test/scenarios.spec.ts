@@ -194,7 +194,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       network.sent.clear()
       network.run(5_000)
       assert.deepEqual([...network.sent.keys()].sort(), ['beat', 'beat-ack'])
-      const expected = (2 * 5_000) / network.timing.beatMs
+      const expected = (2 * 5_000) / network.timing.heartbeatMs
       assert.ok(Math.abs((network.sent.get('beat') ?? 0) - expected) <= 4)
     })
   })

@@ -4,15 +4,15 @@
  */
 export interface Timing {
   /** The leader's heartbeat interval. A lower value detects a hang sooner but adds idle traffic. */
-  readonly beatMs: number
+  readonly heartbeatMs: number
   /**
    * The minimum election timeout: a voter that heard from its leader within this time refuses to
    * elect another.
    */
-  readonly stickinessMs: number
+  readonly electionTimeoutMs: number
   /**
    * How long the leader's lease lasts, from sending a heartbeat that a majority acknowledged. At
-   * most stickinessMs · (1 − driftBound)² / (1 + driftBound), or two peers might lead at once.
+   * most electionTimeoutMs · (1 − driftBound)² / (1 + driftBound), or two peers might lead at once.
    */
   readonly leaseMs: number
   /** Two clocks advance at rates between 1 − driftBound and 1 + driftBound of true time. */
@@ -36,9 +36,9 @@ export interface Timing {
 /** For peers on one LAN or machine: round trips below 10 ms, and the pauses of a busy process. */
 export const lanTiming: Timing = {
   // Eight heartbeats per election timeout: seven may be lost or late before a voter campaigns.
-  beatMs: 50,
+  heartbeatMs: 50,
   // Longer than a garbage collection pause. A leader that hangs for longer is replaced.
-  stickinessMs: 400,
+  electionTimeoutMs: 400,
   // Below stickiness · (1 − ρ)²/(1 + ρ) = 377, with a margin for acknowledgement latency.
   leaseMs: 350,
   // A hundred times the drift of hardware clocks, because virtual machine clocks are worse.
@@ -60,9 +60,9 @@ export const lanTiming: Timing = {
  */
 export const datacenterTiming: Timing = {
   // Eight heartbeats per election timeout, as on a LAN.
-  beatMs: 30,
+  heartbeatMs: 30,
   // Longer than TCP's first retransmission timeout (200 ms).
-  stickinessMs: 250,
+  electionTimeoutMs: 250,
   // Below stickiness · (1 − ρ)²/(1 + ρ) = 235.
   leaseMs: 230,
   driftBound: 0.02,
@@ -82,9 +82,9 @@ export const datacenterTiming: Timing = {
  */
 export const economyTiming: Timing = {
   ...lanTiming,
-  beatMs: 250,
+  heartbeatMs: 250,
   // A session outlasts three of these.
-  stickinessMs: 1_600,
+  electionTimeoutMs: 1_600,
   // Below stickiness · (1 − ρ)²/(1 + ρ) = 1,506.
   leaseMs: 1_400,
   // Heartbeats replace most probes, so fewer heartbeats alone would cause more datagrams.
@@ -93,9 +93,9 @@ export const economyTiming: Timing = {
 
 /** For peers on one machine: round trips below 1 ms, and immediate evidence of a crash. */
 export const localTiming: Timing = {
-  beatMs: 15,
+  heartbeatMs: 15,
   // A hung leader is replaced in a tenth of a second, yet garbage collection pauses still fit.
-  stickinessMs: 120,
+  electionTimeoutMs: 120,
   // Below stickiness · (1 − ρ)²/(1 + ρ) = 113.
   leaseMs: 100,
   // One machine has one clock; its peers differ only by when they read it. Kept for safety.
@@ -111,9 +111,9 @@ export const localTiming: Timing = {
 /** For peers at several sites: round trips up to 300 ms, and bursts of packet loss. */
 export const wanTiming: Timing = {
   // A heartbeat takes a round trip to acknowledge, so several are in flight at once.
-  beatMs: 250,
+  heartbeatMs: 250,
   // Eight round trips, so that a burst of loss and its retransmission cause no election.
-  stickinessMs: 2_500,
+  electionTimeoutMs: 2_500,
   // Below stickiness · (1 − ρ)²/(1 + ρ) = 2,354, with a margin for a slow acknowledgement.
   leaseMs: 2_200,
   driftBound: 0.02,
@@ -136,8 +136,8 @@ export function safetyPeriodOf({ sessionTimeoutMs, safetyPeriodMs = 0 }: PeriodT
 }
 
 /** The longest lease that cannot overlap the next leader's, for any drift within the bound. */
-export function longestLeaseMs(stickinessMs: number, driftBound: number): number {
-  return safeShareMs(stickinessMs, driftBound)
+export function longestLeaseMs(electionTimeoutMs: number, driftBound: number): number {
+  return safeShareMs(electionTimeoutMs, driftBound)
 }
 
 /**

@@ -3,11 +3,11 @@ import { lanTiming, localTiming, longestLeaseMs, safeShareMs, wanTiming } from '
 
 describe('timing', () => {
   it('a lease ends before the minimum election timeout, however the two clocks drift', () => {
-    for (const { leaseMs, stickinessMs, driftBound } of [localTiming, lanTiming, wanTiming]) {
-      assert.ok(leaseMs <= longestLeaseMs(stickinessMs, driftBound))
+    for (const { leaseMs, electionTimeoutMs, driftBound } of [localTiming, lanTiming, wanTiming]) {
+      assert.ok(leaseMs <= longestLeaseMs(electionTimeoutMs, driftBound))
       // The leader's clock is slow, the voter's fast: the worst case, in true time.
-      const leaseEnds = longestLeaseMs(stickinessMs, driftBound) / (1 - driftBound)
-      const stickinessEnds = stickinessMs / (1 + driftBound)
+      const leaseEnds = longestLeaseMs(electionTimeoutMs, driftBound) / (1 - driftBound)
+      const stickinessEnds = electionTimeoutMs / (1 + driftBound)
       assert.ok(leaseEnds <= stickinessEnds + 1e-9)
     }
   })

@@ -18,10 +18,8 @@
  */
 export {
   maxMetadataBytes,
-  maxMetadataBytes as longestMetadataBytes,
-  maxPacketBytes as longestPacketBytes,
+  maxPacketBytes,
   maxTextBytes,
-  maxTextBytes as longestTextBytes,
 } from './limits.ts'
 export {
   type DropReason,

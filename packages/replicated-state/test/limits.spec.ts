@@ -5,7 +5,7 @@ import {
   type Configuration,
   defaultLimits,
   type Limits,
-  limitsAtMost,
+  maxLimits,
   type Operation,
   type Step,
 } from '../src/index.ts'
@@ -91,7 +91,7 @@ describe('limits of operations', () => {
   it('are checked at the submitter before anything is sent, once it knows its cluster', () => {
     const settings = fromString(settingsOf({ valueBytes: 3 }))
     const bench = new Bench('a', { values: new Map(), entries: [], firstIndex: 1 }, { limitsOf })
-    assert.deepEqual(bench.state.limits, limitsAtMost, 'not known yet')
+    assert.deepEqual(bench.state.limits, maxLimits, 'not known yet')
     const configuration = { foundingId: 'f', voters: ['a'], seats: 1, settings }
     bench.step({ type: 'found', configuration })
     bench.step({ type: 'operate', operations: [{ id: 1, operation: set('/a', 4) }] })
@@ -101,13 +101,13 @@ describe('limits of operations', () => {
   })
 
   it('keep the largest operation within the frame size', () => {
-    const { transactionSteps, transactionBytes, pathBytes } = limitsAtMost
+    const { transactionSteps, transactionBytes, pathBytes } = maxLimits
     const path = `/${'x'.repeat(pathBytes - 1)}`
     const steps = Array.from({ length: transactionSteps }, (_, i) =>
       set(path, i === 0 ? transactionBytes : 0),
     )
     assert.ok(sizeOf({ type: 'transaction', steps }) <= maxOperationBytes)
-    assert.ok(sizeOf(set(path, limitsAtMost.valueBytes)) <= maxOperationBytes)
+    assert.ok(sizeOf(set(path, maxLimits.valueBytes)) <= maxOperationBytes)
     assert.ok(maxOperationBytes < 4 * 2 ** 20 - 2 ** 18, 'with space for the rest of a frame')
   })
 })

@@ -144,12 +144,12 @@ describe('the cost of a write', function () {
 describe('an idle cluster', function () {
   this.timeout(60_000)
 
-  for (const [beatMs, marginMs] of [
+  for (const [heartbeatMs, marginMs] of [
     [50, 300],
     [100, 250],
   ] as const) {
-    it(`keeps ${marginMs} ms of its lease with a heartbeat every ${beatMs} ms`, () => {
-      const script = new Script({ timing: { ...lanTiming, beatMs } })
+    it(`keeps ${marginMs} ms of its lease with a heartbeat every ${heartbeatMs} ms`, () => {
+      const script = new Script({ timing: { ...lanTiming, heartbeatMs } })
       const { host, process } = script.runOf(script.bootstrap().leader)
       let leastMs = Number.POSITIVE_INFINITY
       for (let ms = 0; ms < 3_000; ms++) {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { ttlMsAtMost } from '@quorate/replicated-state'
+import { maxTtlMs } from '@quorate/replicated-state'
 import { errors, opcodes } from '../src/index.ts'
 import { containerScanEveryMs } from '../src/limits.ts'
 import { deletionOf } from '../src/nodes/imported-containers.ts'
@@ -14,7 +14,7 @@ function imported(): Bench {
     ...{ acl: [], isNull: false, lingers: 'container' as const },
   }
   const key = { path: '/latch', value: new Uint8Array(), version: 1, isContainer: false }
-  const nodes = [{ ...key, ttlMs: ttlMsAtMost, record }]
+  const nodes = [{ ...key, ttlMs: maxTtlMs, record }]
   bench.operate({ type: 'restore', wallMs: 1, nodes, counters: [], deleted: [] })
   return bench
 }

@@ -14,7 +14,7 @@ import type { Inspection, KeyValue, Quorum } from 'quorate'
 const ids = (voters: Quorum['missing'] = []) => voters.map(({ id }) => id).sort()
 
 /** An election waits for two disk writes, and counts as a lost quorum after two election timeouts. */
-const timing = { stickinessMs: 1_000, sessionTimeoutMs: 10_000 }
+const timing = { electionTimeoutMs: 1_000, sessionTimeoutMs: 10_000 }
 
 describe('quorum', function () {
   this.timeout(60_000)
@@ -60,7 +60,7 @@ describe('quorum', function () {
       [],
       'a failover does not count as losing the quorum',
     )
-    assert.equal((await left.ask<Quorum>('quorum')).isThere, true)
+    assert.equal((await left.ask<Quorum>('quorum')).isAvailable, true)
     assert.equal((await left.ask<Quorum>('quorum')).isAvailable, true)
     assert.equal((await left.ask<Inspection>('inspect')).quorum.isAvailable, true)
 
@@ -69,7 +69,7 @@ describe('quorum', function () {
       const lost = await until('it emits quorum:lost', () => said(peer, 'quorum:lost')[0])
       assert.deepEqual(ids(lost.payload.missing), [leader.id, follower.id].sort())
       const quorum = await peer.ask<Quorum>('quorum')
-      assert.equal(quorum.isThere, false)
+      assert.equal(quorum.isAvailable, false)
       assert.equal(quorum.isAvailable, false)
       assert.deepEqual(ids(quorum.missing), [leader.id, follower.id].sort())
       assert.equal(text(await valueAt(peer, '/a')), 'kept', 'local reads go on')

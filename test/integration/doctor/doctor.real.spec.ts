@@ -51,7 +51,7 @@ describe('quorate doctor', function () {
 
   it('finds nothing in a young cluster, then a missing voter, then a lost quorum', async () => {
     // The limits for stalls and syncs follow the timing, and other tests may overload this machine.
-    const timing = { stickinessMs: 2_000 }
+    const timing = { electionTimeoutMs: 2_000 }
     const voter = (name: string) => add(name, { bootstrap: { expect: 3 }, timing, ...onDisk(name) })
     const [, b, c] = [await voter('a'), await voter('b'), await voter('c')]
     const healthy = await start(env(), ['doctor']).done

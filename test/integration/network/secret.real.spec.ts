@@ -183,7 +183,7 @@ onEachTransport('a cluster with a secret', function (transport) {
 
   it('rotates it under load in three steps, without a failed operation or a leader change', async () => {
     const cluster = uniqueCluster('rotation')
-    const timing = { stickinessMs: 2_000, leaseMs: 1_500, sessionTimeoutMs: 8_000 }
+    const timing = { electionTimeoutMs: 2_000, leaseMs: 1_500, sessionTimeoutMs: 8_000 }
     peers = await bootstrapPeers(3, { cluster, transport, secret, timing })
     const { id, term } = await leaderOf(peers)
     const deaths: string[] = []

@@ -27,7 +27,7 @@ onEachTransport('a process without the secret', function (transport) {
   this.timeout(120_000)
   const cluster = uniqueCluster('besieged')
   // The peers and the hostile process share few cores, and this test is not about speed.
-  const timing = { stickinessMs: 4_000, leaseMs: 3_000, sessionTimeoutMs: 20_000 }
+  const timing = { electionTimeoutMs: 4_000, leaseMs: 3_000, sessionTimeoutMs: 20_000 }
   let peers: Peer[] = []
   let recorder: Socket
   let child: ChildProcess | undefined

@@ -57,7 +57,10 @@ describe('the settings of a running cluster', function () {
     await assert.rejects(inWorker.state.set('/a', new Uint8Array(101)), /100/)
     await first.reconfigure({ timing: { sessionTimeoutMs: 9_000 } })
     const { timing, limits } = first.inspect().settings
-    assert.deepEqual([timing.sessionTimeoutMs, timing.beatMs, limits.valueBytes], [9_000, 250, 100])
+    assert.deepEqual(
+      [timing.sessionTimeoutMs, timing.heartbeatMs, limits.valueBytes],
+      [9_000, 250, 100],
+    )
     await assert.rejects(first.reconfigure({ limits: { pathBytes: 64 } }), /limits.pathBytes/)
     await assert.rejects(first.reconfigure({}), { code: 'ERR_QUORATE_OPTION' })
 
@@ -85,36 +88,26 @@ describe('the settings of a running cluster', function () {
   it("change to 'economy' and back under a held lock", async () => {
     peers = await bootstrapPeers(3, { cluster, logger })
     const held = await lock(peers[0], 'job').acquire()
-    for (const [timing, beatMs] of [
+    for (const [timing, heartbeatMs] of [
       ['economy', 250],
       ['lan', 50],
     ]) {
       await peers[1].reconfigure({ timing })
       const late = await start({ timing, voter: false })
       await late.state.text.set('/timing', timing)
-      assert.equal(late.inspect().settings.timing.beatMs, beatMs)
+      assert.equal(late.inspect().settings.timing.heartbeatMs, heartbeatMs)
       assert.deepEqual(late.inspect().features, ['reconfigure'])
     }
     assert.equal(held.isHeld, true)
   })
 
-  it('are shown under both names, and a copy of them can be changed and passed back', async () => {
+  it('are shown, and a copy of them can be changed and passed back', async () => {
     const peer = await start({ bootstrap: { expect: 1 }, timing: { heartbeatMs: 100 } })
-    const shown = () => JSON.parse(JSON.stringify(peer.inspect())).settings.timing
-    const times = () =>
-      ['heartbeatMs', 'beatMs', 'electionTimeoutMs', 'stickinessMs'].map((name) => shown()[name])
-    const first = shown()
-    assert.deepEqual(times(), [100, 100, 400, 400])
-    await peer.reconfigure({ timing: { ...first, beatMs: 80, stickinessMs: 500 } })
-    assert.deepEqual(times(), [80, 80, 500, 500])
-    await assert.rejects(
-      peer.reconfigure({ timing: { ...shown(), heartbeatMs: 60 } }),
-      /another name/,
-    )
-    await peer.reconfigure({ timing: { ...first, beatMs: 70 } })
-    assert.deepEqual(times(), [70, 70, 400, 400])
+    const first = peer.inspect().settings.timing
+    await peer.reconfigure({ timing: { ...first, electionTimeoutMs: 500 } })
+    assert.deepEqual(peer.inspect().settings.timing, { ...first, electionTimeoutMs: 500 })
     await peer.reconfigure({ timing: first })
-    assert.deepEqual(times(), [100, 100, 400, 400])
+    assert.deepEqual(peer.inspect().settings.timing, first)
   })
 
   it('survive a restart and a recovery that an observer asks for', async () => {

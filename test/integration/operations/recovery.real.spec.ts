@@ -67,7 +67,10 @@ describe('recovery', function () {
       await leader.kill()
       await returning.kill()
       await until('there is no leader', async () => (await survivor.leader()) === undefined)
-      await until('the quorum is lost', async () => !(await survivor.ask<Quorum>('quorum')).isThere)
+      await until(
+        'the quorum is lost',
+        async () => !(await survivor.ask<Quorum>('quorum')).isAvailable,
+      )
 
       const old = await survivor.ask<Cursor>('state.cursor')
       const recovering = survivor.ask<Recovered>('recover', accepted)

@@ -3,9 +3,9 @@ import assert from 'node:assert/strict'
 import { barrier, counter, doubleBarrier, queue } from '@quorate/recipes'
 import { bootstrapPeers, bytes, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { within } from '@quorate/test-support/until'
-import type { Peer, Waiting } from 'quorate'
+import type { AbortOptions, Peer } from 'quorate'
 
-const asked: readonly [string, (peer: Peer, options: Waiting) => Promise<unknown>][] = [
+const asked: readonly [string, (peer: Peer, options: AbortOptions) => Promise<unknown>][] = [
   ['put', (peer, options) => queue(peer, 'q', { capacity: 99 }).put(bytes('x'), options)],
   ['tryPut', (peer, options) => queue(peer, 'q', { capacity: 99 }).tryPut(bytes('x'), options)],
   ['take', (peer, options) => queue(peer, 'empty', { capacity: 99 }).take(options)],

@@ -182,7 +182,7 @@ describe('peers whose disks are full', function () {
       )
       assert.deepEqual(fullIn(lost.payload.missing), ids)
       const { quorum } = await inspect(peer)
-      assert.equal(quorum.isThere, false)
+      assert.equal(quorum.isAvailable, false)
       assert.deepEqual([...quorum.full].sort(), ids)
       const refused = await within('it refuses', peer.ask('state.set', '/refused', bytes('x')))
         .then(() => assert.fail('it was written'))
@@ -220,7 +220,7 @@ describe('peers whose disks are full', function () {
     const end = trio.load()
     await Promise.all(others.map(fill))
     await using late = await createPeer({ cluster: trio.cluster })
-    const knows = ({ quorum }: Inspection) => !quorum.isThere && quorum.full.length === 2
+    const knows = ({ quorum }: Inspection) => !quorum.isAvailable && quorum.full.length === 2
     await until(
       'both know it',
       () => knows(early.inspect()) && knows(late.inspect()),

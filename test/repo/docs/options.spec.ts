@@ -56,9 +56,6 @@ describe('the options reference', () => {
   it('shows the values of each timing preset', () => {
     const fieldIn = (cell = '') => /^`timing\.(\w+)`$/.exec(cell)?.[1]
     const rows = tableRows(section(page, '## Timing')).filter(([first]) => fieldIn(first))
-    const olderNames = tableRows(
-      section(read('docs/reference/earlier-releases.md'), '## Older names'),
-    )
     for (const [i, preset] of [
       localTiming,
       datacenterTiming,
@@ -66,11 +63,7 @@ describe('the options reference', () => {
       economyTiming,
       wanTiming,
     ].entries()) {
-      const documented = rows.map((cells) => {
-        // The presets use the older name where an option has one.
-        const [older] = olderNames.find(([, current]) => current === cells[0]) ?? []
-        return [fieldIn(older ?? cells[0]), Number(cells[i + 1])]
-      })
+      const documented = rows.map((cells) => [fieldIn(cells[0]), Number(cells[i + 1])])
       const safetyPeriodMs = safetyPeriodOf(preset)
       assert.deepEqual(Object.fromEntries(documented), { ...preset, safetyPeriodMs })
     }

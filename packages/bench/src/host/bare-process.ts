@@ -20,17 +20,17 @@ server.listen(0, host, () => {
 })
 
 process.on('message', async (request: Request) => {
-  if (request.type === 'lead') lead(request.ports, request.beatMs)
+  if (request.type === 'lead') lead(request.ports, request.heartbeatMs)
   else if (request.type === 'idle') {
     report<Message>({ type: 'idled', ...(await idleUse(request.forMs)) })
   }
 })
 
-function lead(ports: readonly number[], beatMs: number): void {
+function lead(ports: readonly number[], heartbeatMs: number): void {
   const sockets = ports.map((port) =>
     connect({ host, port, noDelay: true }).on('data', ignore).on('error', ignore),
   )
   setInterval(() => {
     for (const socket of sockets) socket.write(heartbeat)
-  }, beatMs)
+  }, heartbeatMs)
 }

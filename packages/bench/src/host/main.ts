@@ -52,7 +52,7 @@ const bareProcess = await standaloneProgram(new URL('bare-process.ts', import.me
 
 const bare = startThree(bareProcess)
 const [, ...ports] = await each(bare, async (one) => (await one.next('listening')).port)
-bare[0]?.send({ type: 'lead', ports, beatMs: presets[timing].beatMs })
+bare[0]?.send({ type: 'lead', ports, heartbeatMs: presets[timing].heartbeatMs })
 
 const hosts = startThree(application)
 // Measure `await` once beforehand, so that the memory for it does not count as the peer's.

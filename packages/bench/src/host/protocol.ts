@@ -5,7 +5,7 @@ export type Request =
   /** Imports the package, starts a peer and runs one job under a lock. */
   | { readonly type: 'start'; readonly options: PeerOptions }
   /** Makes a bare process send heartbeats to the others. */
-  | { readonly type: 'lead'; readonly ports: readonly number[]; readonly beatMs: number }
+  | { readonly type: 'lead'; readonly ports: readonly number[]; readonly heartbeatMs: number }
   | { readonly type: 'idle'; readonly forMs: number }
   | { readonly type: 'await'; readonly isInJob: boolean }
 

@@ -4,11 +4,11 @@ import type { Peer } from '@quorate/peer'
 import {
   type Acl,
   containerLingerMs,
+  maxTtlMs,
   openAcl,
   parentOf,
   rootPath,
   type Sliced,
-  ttlMsAtMost,
 } from '@quorate/replicated-state'
 import { wholeNodeAt } from './capture.ts'
 import type { Contents, SavedKey } from './contents.ts'
@@ -105,7 +105,7 @@ function* contentsOf(nodes: readonly SavedNode[]): Sliced<Contents> {
  */
 function keyOf(node: SavedNode, hasChildren: boolean): SavedKey {
   // A container that has never had a child does not expire.
-  const lingerMs = hasChildren || node.sequence === 0 ? containerLingerMs : ttlMsAtMost
+  const lingerMs = hasChildren || node.sequence === 0 ? containerLingerMs : maxTtlMs
   const { path, data, acl, isContainer, ttlMs } = node
   const dataChanges = node.version >>> 0
   return {

@@ -41,7 +41,7 @@ export class AbsentVoters {
   ask(now: Instant): void {
     const { id, state, membership, connections, timing } = this.#parts
     if (!isDue(this.#askAt, now)) return
-    this.#askAt = now + heartbeatsPerQuestion * timing.beatMs
+    this.#askAt = now + heartbeatsPerQuestion * timing.heartbeatMs
     for (const voter of state.committedVoters) {
       const isAlive = voter !== id && membership.get(voter)?.status === 'alive'
       if (isAlive) connections.sendAdmin(voter, { askSupport: {} }, now)

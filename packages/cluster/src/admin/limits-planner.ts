@@ -45,7 +45,7 @@ export class LimitsPlanner implements Component {
       return
     }
     this.#askedAbove = applied.index
-    this.#retryAt = now + heartbeatsPerRetry * timing.beatMs
+    this.#retryAt = now + heartbeatsPerRetry * timing.heartbeatMs
     this.#ask(foundingId, settings as Uint8Array<ArrayBuffer>, now)
   }
 

@@ -116,7 +116,7 @@ export class SettingsChanges implements Component {
     if (applied !== undefined) this.#dropFormerTimeout(applied, now)
     if ((applied?.index ?? 0) !== this.#askedAbove) this.#requests.hurry()
     this.#askedAbove = applied?.index ?? 0
-    const due = this.#requests.takeDue(now, heartbeatsPerRetry * this.#parts.timing.beatMs)
+    const due = this.#requests.takeDue(now, heartbeatsPerRetry * this.#parts.timing.heartbeatMs)
     if (applied !== undefined)
       for (const [id, change] of due) this.#advance(id, change, applied, now)
   }
@@ -189,7 +189,7 @@ export class SettingsChanges implements Component {
       this.#former = { term, settings, at: now + agreed.maxSessionTimeoutMs }
     }
     if (now < this.#former.at) return
-    this.#former.at = now + heartbeatsPerRetry * timing.beatMs
+    this.#former.at = now + heartbeatsPerRetry * timing.heartbeatMs
     const next = withoutFormerTimeout(settings)
     context.to('state', { type: 'set-settings', settings: next, above: index })
   }

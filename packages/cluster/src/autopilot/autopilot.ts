@@ -49,7 +49,7 @@ export class Autopilot implements Component {
   /** A review that is due waits for the step of the next heartbeat, which saves a wake-up. */
   deadline(): Instant | undefined {
     const reviewAt = this.#planner.schedule.deadline
-    const latestAt = reviewAt === undefined ? undefined : reviewAt + this.#parts.timing.beatMs
+    const latestAt = reviewAt === undefined ? undefined : reviewAt + this.#parts.timing.heartbeatMs
     return earliest(latestAt, this.#transferPolicy.deadline())
   }
 

@@ -43,7 +43,7 @@ export class Claimants {
   review(learners: readonly PeerId[], highest: number, now: Instant): PeerId[] {
     const { state, membership, timing } = this.#parts
     for (const [id, { seenAt }] of this.#health) {
-      if (now - seenAt > gapLeases * (timing.leaseMs + timing.beatMs)) this.#health.delete(id)
+      if (now - seenAt > gapLeases * (timing.leaseMs + timing.heartbeatMs)) this.#health.delete(id)
     }
     const due = learners.flatMap((id) => {
       const member = membership.get(id)

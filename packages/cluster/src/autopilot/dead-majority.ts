@@ -117,7 +117,7 @@ export class DeadMajority implements Component {
     if (lease === undefined) return undefined
     const heardAt = this.#voters.map((voter) => (voter === id ? now : lease.acknowledgedAt(voter)))
     const areAnswering = this.#voters.every((voter) => this.#isAnswering(voter, now))
-    return areAnswering ? Math.min(...heardAt) + silentBeats * timing.beatMs : now
+    return areAnswering ? Math.min(...heardAt) + silentBeats * timing.heartbeatMs : now
   }
 
   work(now: Instant): void {
@@ -145,7 +145,7 @@ export class DeadMajority implements Component {
     const { id, timing, election, connections } = this.#parts
     if (voter === id) return true
     const silentMs = election.leaderLease?.silentMs(voter, now) ?? 0
-    return connections.isOpen(voter) && silentMs < silentBeats * timing.beatMs
+    return connections.isOpen(voter) && silentMs < silentBeats * timing.heartbeatMs
   }
 
   /**
@@ -176,7 +176,7 @@ export class DeadMajority implements Component {
 
   /** Needs no deadline: heartbeats cause a step at every voter. */
   #read(now: Instant): void {
-    if (now < this.#askedAt + this.#parts.timing.beatMs) return
+    if (now < this.#askedAt + this.#parts.timing.heartbeatMs) return
     this.#askedAt = now
     this.#parts.context.push({ type: 'read-list', startedAt: now })
   }

@@ -9,7 +9,7 @@
 import { type Instant, isClockEpoch, isDue, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import { longestStickinessMs } from '../load/election-timeout.ts'
+import { longestElectionTimeoutMs } from '../load/election-timeout.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -29,7 +29,7 @@ export class LateJoiners implements Component {
   #startedAt: Instant | undefined
   /** When the first of the current late joiners stops being one. */
   #deadline: Instant | undefined
-  #stickinessMs: number | undefined
+  #electionTimeoutMs: number | undefined
 
   constructor(parts: ClusterParts) {
     this.#parts = parts
@@ -64,10 +64,10 @@ export class LateJoiners implements Component {
       .filter((end) => end > now)
     const isNeeded = ends.length >= fewest && allowsLongLease(state.configuration)
     this.#deadline = isNeeded ? Math.min(...ends) : undefined
-    const stickinessMs = isNeeded ? longestStickinessMs(timing) : undefined
-    if (stickinessMs === this.#stickinessMs) return
-    this.#stickinessMs = stickinessMs
-    context.to('election', { type: 'long-lease', stickinessMs })
+    const electionTimeoutMs = isNeeded ? longestElectionTimeoutMs(timing) : undefined
+    if (electionTimeoutMs === this.#electionTimeoutMs) return
+    this.#electionTimeoutMs = electionTimeoutMs
+    context.to('election', { type: 'long-lease', electionTimeoutMs })
   }
 }
 

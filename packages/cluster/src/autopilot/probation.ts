@@ -9,7 +9,7 @@
  */
 
 import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
-import { longestStickinessMs } from '../load/election-timeout.ts'
+import { longestElectionTimeoutMs } from '../load/election-timeout.ts'
 import { supports } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
@@ -35,8 +35,8 @@ export class Probation {
   }
 
   /** Short enough that no session runs out while the other voter is silent. */
-  get #stickinessMs(): number {
-    return longestStickinessMs(this.#parts.timing)
+  get #electionTimeoutMs(): number {
+    return longestElectionTimeoutMs(this.#parts.timing)
   }
 
   /** `isSwapping`: whether the latest change gave a claimant its vote. */
@@ -46,9 +46,9 @@ export class Probation {
     const wasRunning = this.isRunning
     this.#kept = this.#voterToKeep(isSwapping, now)
     if (this.isRunning !== wasRunning) {
-      const stickinessMs = this.isRunning ? this.#stickinessMs : undefined
+      const electionTimeoutMs = this.isRunning ? this.#electionTimeoutMs : undefined
       context.to('election', { type: 'outlast-links', isEnabled: this.isRunning })
-      context.to('election', { type: 'long-lease', stickinessMs })
+      context.to('election', { type: 'long-lease', electionTimeoutMs })
     }
     if (this.#hasGone(this.#kept, now) && state.leading?.mayReconfigure === true) {
       context.to('state', { type: 'reconfigure', voters: [id] })
@@ -76,9 +76,9 @@ export class Probation {
   #hasGone(voter: PeerId | undefined, now: Instant): boolean {
     const { election, membership, connections } = this.#parts
     const silentMs = voter === undefined ? 0 : (election.leaderLease?.linkSilentMs(voter, now) ?? 0)
-    this.#overdueAt = silentMs > this.#stickinessMs / 4 ? (this.#overdueAt ?? now) : undefined
+    this.#overdueAt = silentMs > this.#electionTimeoutMs / 4 ? (this.#overdueAt ?? now) : undefined
     if (voter === undefined) return false
     if (connections.hasEnded(voter) || membership.get(voter)?.status === 'left') return true
-    return now >= (this.#overdueAt ?? now) + this.#stickinessMs / 2
+    return now >= (this.#overdueAt ?? now) + this.#electionTimeoutMs / 2
   }
 }

@@ -28,7 +28,7 @@ export class ReviewSchedule {
   }
 
   get #reviewMs(): number {
-    return 4 * this.#timing.beatMs
+    return 4 * this.#timing.heartbeatMs
   }
 
   /**
@@ -79,7 +79,7 @@ export class ReviewSchedule {
     if (!isAnswer) this.isExtra = isEarly && hurry !== undefined && !this.isUrgent
     this.isSole = view.voters.length === 1
     if (hurry !== undefined) {
-      hurry.nextAt = now + extraReviewBeats * this.#timing.beatMs
+      hurry.nextAt = now + extraReviewBeats * this.#timing.heartbeatMs
       hurry.index ??= view.commitIndex
     }
     if (!isAnswer && !this.isExtra) this.#begin(view.commitIndex, now)
@@ -89,8 +89,8 @@ export class ReviewSchedule {
   #begin(commitIndex: number, now: Instant): void {
     this.postpone(now)
     // A peer that takes longer is not present. A sole voter asks learners, which get two heartbeats per lease.
-    const { beatMs, leaseMs } = this.#timing
-    const answerMs = (this.isSole ? leaseMs / 2 : beatMs) + leaseMs
+    const { heartbeatMs, leaseMs } = this.#timing
+    const answerMs = (this.isSole ? leaseMs / 2 : heartbeatMs) + leaseMs
     const isWaiting = now - (this.asksSince ?? Number.NEGATIVE_INFINITY) <= answerMs
     if (!isWaiting) this.asksSince = now
     // When urgent, the previous change was just committed by the voters that the next one depends

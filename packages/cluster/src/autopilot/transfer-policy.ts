@@ -47,7 +47,7 @@ export interface Fitness {
 
 export interface TransferPolicyOptions {
   readonly id: PeerId
-  readonly timing: { readonly stickinessMs: number; readonly roundMs: number }
+  readonly timing: { readonly electionTimeoutMs: number; readonly roundMs: number }
   readonly fitnessOf: (peer: PeerId, now: Instant) => Fitness
 }
 
@@ -81,7 +81,7 @@ export class TransferPolicy {
   }
 
   get #steadyMs(): number {
-    return steadyPeriods * this.#timing.stickinessMs
+    return steadyPeriods * this.#timing.electionTimeoutMs
   }
 
   get #checkEveryMs(): number {

@@ -98,7 +98,7 @@ export class RebootstrapGuard implements Guard {
 
   #searchesUntil(members: readonly Member[], now: Instant): Instant {
     const { timing, searchesFirst, localStatus, membership } = this.#options
-    const { beatMs, probeIntervalMs } = timing
+    const { heartbeatMs, probeIntervalMs } = timing
     if (!searchesFirst || !localStatus.hasBootstrapPeers(members)) {
       this.#search = undefined
       return now
@@ -112,7 +112,7 @@ export class RebootstrapGuard implements Guard {
     if (now < until) return until
     const isStillAsking = now < latest && membership.isAsking(now)
     this.#search = isStillAsking
-      ? { until: Math.min(now + beatMs, latest), latest }
+      ? { until: Math.min(now + heartbeatMs, latest), latest }
       : { until, latest: until }
     return this.#search.until
   }

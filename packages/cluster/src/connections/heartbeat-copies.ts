@@ -158,12 +158,12 @@ export class HeartbeatCopies {
     const silentMs = (one: PeerId) =>
       one === id ? 0 : (election.leaderLease?.linkSilentMs(one, now) ?? 0)
     const [isVoter, ms] = [this.#voters.includes(peer), silentMs(peer)]
-    const { beatMs, leaseMs, stickinessMs, sessionTimeoutMs } = timing
+    const { heartbeatMs, leaseMs, electionTimeoutMs, sessionTimeoutMs } = timing
     // The copies must begin well within the lease. A learner gets two heartbeats in each.
-    const firstMs = isVoter ? Math.max(2 * beatMs, leaseMs / 4) : (leaseMs + beatMs) / 2
+    const firstMs = isVoter ? Math.max(2 * heartbeatMs, leaseMs / 4) : (leaseMs + heartbeatMs) / 2
     if (ms < firstMs) return false
     // Keep-alives may need a link, so a blocked leader must be replaced well before sessions expire.
-    const lastMs = Math.min(copiedBeats * beatMs, sessionTimeoutMs / 2 - stickinessMs)
+    const lastMs = Math.min(copiedBeats * heartbeatMs, sessionTimeoutMs / 2 - electionTimeoutMs)
     if (isVoter && ms <= lastMs) return true
     if (ms > sessionBridgeMs(timing)) return false
     // Later copies must not keep a leader that cannot replicate.
@@ -177,7 +177,7 @@ export class HeartbeatCopies {
     const copyAt = this.#copyAt.get(to)
     if (copyAt === undefined ? this.#hasLearnerAnswered(to, now) : now < copyAt) return
     if (!this.#needsCopies(to, now) || !this.#send(to, electionPart(heartbeat))) return
-    if (copyAt !== undefined) this.#copyAt.set(to, now + timing.beatMs)
+    if (copyAt !== undefined) this.#copyAt.set(to, now + timing.heartbeatMs)
     context.mark('heartbeat-copied')
   }
 

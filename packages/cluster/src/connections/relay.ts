@@ -16,7 +16,7 @@ import { type Instant, type PeerId, safetyPeriodOf, type Timing } from '@quorate
 import { Detour } from '../wire/generated/frame.js'
 
 export interface RelayOptions {
-  readonly timing: Pick<Timing, 'beatMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'>
+  readonly timing: Pick<Timing, 'heartbeatMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'>
   readonly bootCounter: number
   /** This peer's direct links. */
   readonly links: {
@@ -90,12 +90,12 @@ export class Relay {
   }
 
   get #lookEveryMs(): number {
-    return 2 * this.#options.timing.beatMs
+    return 2 * this.#options.timing.heartbeatMs
   }
 
   /** How often an established route is probed. */
   get #renewalMs(): number {
-    return 20 * this.#options.timing.beatMs
+    return 20 * this.#options.timing.heartbeatMs
   }
 
   /**
@@ -200,7 +200,7 @@ export class Relay {
     if (this.#routes.size > 0) return this.#lookAt
     for (const peer of links.wanted)
       if (!links.isOpen(peer) && this.#isExpected(peer)) return this.#lookAt
-    return isLeading ? this.#lookAt + timing.beatMs : undefined
+    return isLeading ? this.#lookAt + timing.heartbeatMs : undefined
   }
 
   /**
@@ -208,8 +208,11 @@ export class Relay {
    * A holder that is cut off during a change to a longer timeout still has the shorter one.
    */
   #updatePatience(now: Instant): void {
-    const { beatMs, sessionTimeoutMs } = this.#options.timing
-    const ms = Math.min(this.#renewalMs, Math.max(beatMs, sessionTimeoutMs / 2 - 7 * beatMs))
+    const { heartbeatMs, sessionTimeoutMs } = this.#options.timing
+    const ms = Math.min(
+      this.#renewalMs,
+      Math.max(heartbeatMs, sessionTimeoutMs / 2 - 7 * heartbeatMs),
+    )
     if (ms > this.#patience.ms && now < this.#patience.until) return
     this.#patience = { ms, until: now + sessionTimeoutMs }
   }

@@ -19,7 +19,8 @@ export function leaderTag(parts: ClusterParts): Component {
         missingVoters(parts).length === 0
       const isPending = isSteady && !localStatus.isSteadyLeader && !load.hasUrgentWork
       // An overloaded voter is missed again and again.
-      const waitMs = election.term === taggedTerm ? safetyPeriodOf(timing) : timing.stickinessMs
+      const waitMs =
+        election.term === taggedTerm ? safetyPeriodOf(timing) : timing.electionTimeoutMs
       setAt = isPending ? (setAt ?? now + waitMs) : undefined
       if (localStatus.isSteadyLeader ? isSteady : !isDue(setAt, now)) return
       if (isSteady) taggedTerm = election.term

@@ -21,7 +21,7 @@ const stepsPerElectionTimeout = 4
 
 export interface QuorumWatchOptions {
   readonly clock: Clock
-  readonly timing: Pick<Timing, 'stickinessMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'>
+  readonly timing: Pick<Timing, 'electionTimeoutMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'>
   /** Called when the quorum is lost or regained. The constructor also accepts it as `onChange`. */
   readonly tell: (isAvailable: boolean) => void
   /**
@@ -54,11 +54,6 @@ export class QuorumWatch {
     return this.#status === 'available'
   }
 
-  /** Another name for `isAvailable`. */
-  get isThere(): boolean {
-    return this.isAvailable
-  }
-
   /** Whether no leader is currently known. */
   get isVacant(): boolean {
     return this.#isLeaderless
@@ -73,16 +68,16 @@ export class QuorumWatch {
   staysVacant(): Promise<boolean> {
     if (!this.#isLeaderless) return Promise.resolve(false)
     const { clock, timing } = this.#options
-    const { stickinessMs } = timing
+    const { electionTimeoutMs } = timing
     const periodMs = safetyPeriodOf(timing)
-    const stepMs = stickinessMs / stepsPerElectionTimeout
+    const stepMs = electionTimeoutMs / stepsPerElectionTimeout
     return new Promise((resolve) => {
       let heardForMs = 0
       const wait = () => {
         const at = clock.now() + stepMs
         const disarm = clock.setTimer(at, () => {
           const lateMs = clock.now() - at
-          if (lateMs > stickinessMs) heardForMs = 0
+          if (lateMs > electionTimeoutMs) heardForMs = 0
           else if (lateMs <= stepMs) heardForMs += stepMs
           if (heardForMs < periodMs) return wait()
           this.#onceHeard(() => {
@@ -136,9 +131,9 @@ export class QuorumWatch {
 
   #review(): void {
     if (this.#isLeaderless || !this.#hasDiskSpace) {
-      const { stickinessMs } = this.#options.timing
+      const { electionTimeoutMs } = this.#options.timing
       if (this.isAvailable && this.#disarm === undefined)
-        this.#arm(electionTimeoutsUntilLost * stickinessMs)
+        this.#arm(electionTimeoutsUntilLost * electionTimeoutMs)
       return
     }
     this.#disarm?.()
@@ -159,7 +154,7 @@ export class QuorumWatch {
     const at = clock.now() + forMs
     this.#disarm = clock.setTimer(at, () => {
       // This process was stalled, so first receive the messages that were sent to it meanwhile.
-      if (clock.now() - at > timing.stickinessMs) return this.#arm(timing.stickinessMs)
+      if (clock.now() - at > timing.electionTimeoutMs) return this.#arm(timing.electionTimeoutMs)
       this.#disarm = undefined
       this.#status = 'lost'
       this.#onChange(false)

@@ -14,7 +14,7 @@ import {
 import type { Member } from '@quorate/membership'
 import type { StateEffect } from '@quorate/replicated-state'
 import type { ClusterInput, RejoinCause } from '../contract/cluster.ts'
-import { longestStickinessMs } from '../load/election-timeout.ts'
+import { longestElectionTimeoutMs } from '../load/election-timeout.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound, Inbox } from '../routing/inbox.ts'
@@ -128,7 +128,7 @@ export class OldImage implements Component, RejoinRule {
   causeToJoin({ cluster }: LeaderAnswer, now: Instant): RejoinCause | undefined {
     // Until then, the leader's majority may include an acknowledgement of this peer.
     const { timing } = this.#parts
-    const waitMs = longestStickinessMs(timing) + timing.stickinessMs
+    const waitMs = longestElectionTimeoutMs(timing) + timing.electionTimeoutMs
     const trustedAt = (this.#foundAt ?? Number.POSITIVE_INFINITY) + waitMs
     return cluster === this.#cluster && now >= trustedAt ? 'old-image' : undefined
   }

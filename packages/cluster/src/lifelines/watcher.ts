@@ -134,7 +134,7 @@ export class LifelineWatcher implements Component {
   }
 
   get #stallMs(): number {
-    return Math.max(minStallMs, 4 * this.#parts.timing.beatMs)
+    return Math.max(minStallMs, 4 * this.#parts.timing.heartbeatMs)
   }
 
   /**

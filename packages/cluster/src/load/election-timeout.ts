@@ -2,21 +2,21 @@
 import { longestLeaseMs, type Timing } from '@quorate/kernel'
 
 /** The longest wait for the replacement of a leader that hangs, however long sessions last. */
-export const maxStickinessMs = 5_000
+export const maxElectionTimeoutMs = 5_000
 
 /**
  * The longest election timeout that any leader asks for, so no lease lasts as long. With more, the
  * sessions of the others would run out before they replace a leader that hangs.
  */
-export function longestStickinessMs({ sessionTimeoutMs, stickinessMs }: Timing): number {
-  return Math.max(stickinessMs, Math.min(sessionTimeoutMs / 2, maxStickinessMs))
+export function longestElectionTimeoutMs({ sessionTimeoutMs, electionTimeoutMs }: Timing): number {
+  return Math.max(electionTimeoutMs, Math.min(sessionTimeoutMs / 2, maxElectionTimeoutMs))
 }
 
 /**
  * The lease that goes with an election timeout.
  * @internal
  */
-export function leaseMsAt(timing: Timing, stickinessMs = timing.stickinessMs): number {
-  if (stickinessMs <= timing.stickinessMs) return timing.leaseMs
-  return Math.floor(longestLeaseMs(stickinessMs, timing.driftBound))
+export function leaseMsAt(timing: Timing, electionTimeoutMs = timing.electionTimeoutMs): number {
+  if (electionTimeoutMs <= timing.electionTimeoutMs) return timing.leaseMs
+  return Math.floor(longestLeaseMs(electionTimeoutMs, timing.driftBound))
 }

@@ -35,8 +35,8 @@ export class Progress {
     return this.#silentChecks >= relayChecks
   }
 
-  isStalled({ stickinessMs }: Timing): boolean {
-    return this.#quietChecks * checkMs >= Math.max(minStallMs, 2 * stickinessMs)
+  isStalled({ electionTimeoutMs }: Timing): boolean {
+    return this.#quietChecks * checkMs >= Math.max(minStallMs, 2 * electionTimeoutMs)
   }
 
   isRouteBroken(now: Instant): boolean {

@@ -37,7 +37,7 @@ export class HeardVoters implements Component {
     const { term, leaderLease } = election
     // A peer of another cluster can ask too, but has no session here.
     if (leaderLease === undefined || state.leading?.sessionOf(from) === undefined) return undefined
-    const until = now + maxAskBeats * timing.beatMs + timing.leaseMs
+    const until = now + maxAskBeats * timing.heartbeatMs + timing.leaseMs
     if (isWaiting) this.#peers.waitsUntil.set(from, until)
     forgetOldest(this.#peers.waitsUntil, maxLearners)
     const asked = this.#asked.get(from)
@@ -48,7 +48,8 @@ export class HeardVoters implements Component {
     const isHeard = (voter: PeerId) =>
       voter === id || leaderLease.linkAcknowledgedAt(voter) >= since
     const voters = all.filter((voter) => isHeard(voter) && this.#isSettled(voter, now))
-    if (voters.length < all.length && now - since < timing.beatMs + timing.leaseMs) return undefined
+    if (voters.length < all.length && now - since < timing.heartbeatMs + timing.leaseMs)
+      return undefined
     this.#asked.delete(from)
     return { configurationIndex: state.log.configurationIndex, voters }
   }

@@ -77,7 +77,7 @@ export class Readiness implements Component {
     const until = this.#limitFrom + this.#limitPeriods * safetyPeriodOf(timing)
     const isTolerant = !isMoving && !isSettling && this.#toleratesFailure(now)
     this.isReady = isTolerant || now >= until
-    const maxIntervalMs = checkInterval.maxBeats * timing.beatMs
+    const maxIntervalMs = checkInterval.maxBeats * timing.heartbeatMs
     // The timing may have changed since the last check.
     const intervalMs = Math.min(this.#intervalMs, maxIntervalMs)
     this.#checkAt = Math.min(now + intervalMs, until)
@@ -100,6 +100,10 @@ export class Readiness implements Component {
       clusterId: localStatus.clusterId,
       missingVoters: missingVoters(this.#parts),
     }
-    return toleratesFailure(id, seen, now < (this.#joinedAt ?? now) + meetingBeats * timing.beatMs)
+    return toleratesFailure(
+      id,
+      seen,
+      now < (this.#joinedAt ?? now) + meetingBeats * timing.heartbeatMs,
+    )
   }
 }

@@ -97,7 +97,7 @@ export class VoteWait implements Component {
   work(now: Instant): void {
     if (!isDue(this.deadline(), now)) return
     const { id, state, election, connections, load, timing } = this.#parts
-    const intervalMs = Math.min(++this.#askedTimes, maxAskBeats) * timing.beatMs
+    const intervalMs = Math.min(++this.#askedTimes, maxAskBeats) * timing.heartbeatMs
     this.#askAt = now + intervalMs
     const { leader } = election
     const voters = state.configuration?.voters

@@ -61,7 +61,7 @@ export class Succession {
       if (this.#staying().some((voter) => this.#hasDisk(voter)))
         this.#probe ??= new DiskProbe(this.#parts, now)
     } else if (now >= this.#askAt && this.#hasSuccessor && this.neededUntil(now) !== undefined) {
-      this.#askAt = now + timing.beatMs / 2
+      this.#askAt = now + timing.heartbeatMs / 2
       context.to('election', { type: 'ask-terms' })
     }
   }

@@ -1,6 +1,6 @@
 /** Computes the state of this peer and of each link, and looks up their rules in the table. */
 import { type Instant, never, type PeerId } from '@quorate/kernel'
-import { maxStickinessMs } from '../load/election-timeout.ts'
+import { maxElectionTimeoutMs } from '../load/election-timeout.ts'
 import type { Load } from '../load/load.ts'
 import type { BaseParts } from '../routing/base-parts.ts'
 import type { Component } from '../routing/component.ts'
@@ -25,7 +25,7 @@ export class Silence implements Component {
   stalledAt: Instant = never
   readonly #parts: Parts
   #now: Instant = never
-  #stickinessMs: number | undefined
+  #electionTimeoutMs: number | undefined
   #lastLeader: PeerId | undefined
   /** Until when the latest change of leader explains a silence. */
   #changeEndsAt: Instant = never
@@ -74,7 +74,7 @@ export class Silence implements Component {
     if (linkMs < lateMs(timing)) return 'answering'
     const isLong = Math.max(anyMs, linkMs - sessionBridgeMs(timing)) >= silentMs(timing)
     if (isLong && now >= this.#changeEndsAt) return 'silent'
-    const isOverdue = linkMs >= 3 * timing.beatMs
+    const isOverdue = linkMs >= 3 * timing.heartbeatMs
     if (anyMs < lateMs(timing)) return isOverdue ? 'bridged' : 'answering'
     return isOverdue ? 'overdue' : 'late'
   }
@@ -109,14 +109,14 @@ export class Silence implements Component {
   begin(now: Instant): void {
     const { membership, election, timing, context } = this.#parts
     this.#now = now
-    const longMs = Math.min(timing.sessionTimeoutMs / 3, maxStickinessMs)
+    const longMs = Math.min(timing.sessionTimeoutMs / 3, maxElectionTimeoutMs)
     // Membership misses the short stalls that fall between its timers.
     const isOverloaded = membership.isOverloaded(now) || election.isStalledByWork(now)
     const isNeeded = isOverloaded || this.state === 'backlogged'
-    const stickinessMs = isNeeded && longMs > timing.stickinessMs ? longMs : undefined
-    if (stickinessMs === this.#stickinessMs) return
-    this.#stickinessMs = stickinessMs
-    context.to('election', { type: 'overload', ...(stickinessMs && { stickinessMs }) })
+    const electionTimeoutMs = isNeeded && longMs > timing.electionTimeoutMs ? longMs : undefined
+    if (electionTimeoutMs === this.#electionTimeoutMs) return
+    this.#electionTimeoutMs = electionTimeoutMs
+    context.to('election', { type: 'overload', ...(electionTimeoutMs && { electionTimeoutMs }) })
   }
 
   /** Call this when the election has changed its leader. */
@@ -128,7 +128,8 @@ export class Silence implements Component {
     // An election that has waited for the end of an outage leaves no time for patience.
     if (former === undefined && now >= this.#changeEndsAt && this.rules.test === 'quick') return
     // The change itself has followed an election timeout of silence.
-    this.#changeEndsAt = now + Math.max(timing.beatMs, silentMs(timing) - timing.stickinessMs)
+    this.#changeEndsAt =
+      now + Math.max(timing.heartbeatMs, silentMs(timing) - timing.electionTimeoutMs)
   }
 
   #isVoter(peer: PeerId): boolean {

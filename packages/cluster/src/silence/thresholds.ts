@@ -2,13 +2,13 @@
 import { safetyPeriodOf, type Timing } from '@quorate/kernel'
 
 /** On a slow network, a working link always has several heartbeats in flight. */
-export function lateMs({ beatMs, probeTimeoutMs }: Timing): number {
-  return Math.max(2 * beatMs, probeTimeoutMs)
+export function lateMs({ heartbeatMs, probeTimeoutMs }: Timing): number {
+  return Math.max(2 * heartbeatMs, probeTimeoutMs)
 }
 
 /** After a shorter silence, TCP recovers in time without the cost of a handshake. */
-export function silentMs({ stickinessMs, sessionTimeoutMs }: Timing): number {
-  return Math.max(stickinessMs, sessionTimeoutMs / 4)
+export function silentMs({ electionTimeoutMs, sessionTimeoutMs }: Timing): number {
+  return Math.max(electionTimeoutMs, sessionTimeoutMs / 4)
 }
 
 /** For how long an outage counts after its end. */

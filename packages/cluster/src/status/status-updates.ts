@@ -35,7 +35,7 @@ export function clusterChooser(
 
 /** Gossips this peer's status in its tags, and warns of members that it cannot work with. */
 export function statusPublisher({ timing, localStatus, context }: ClusterParts): Component {
-  const syncTime = new SyncTime(timing.stickinessMs / 2)
+  const syncTime = new SyncTime(timing.electionTimeoutMs / 2)
   const update = (changes: Partial<typeof localStatus>): void => {
     Object.assign(localStatus, changes)
     context.statusChanged()

@@ -5,7 +5,7 @@ import { Autopilot } from '../../src/autopilot/autopilot.ts'
 import { StepContext } from '../../src/routing/step-context.ts'
 import { memberWith, partsWith } from '../builder.ts'
 
-const reviewMs = 4 * lanTiming.beatMs
+const reviewMs = 4 * lanTiming.heartbeatMs
 
 describe('autopilot', () => {
   it('removes a voter that died before this peer knew the voter set, but not one that is only silent', () => {

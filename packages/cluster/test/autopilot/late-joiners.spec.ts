@@ -25,7 +25,7 @@ function inputsAfterJoining(joinedAt: number, epoch: number, isDurable = false):
 describe('the long lease', () => {
   it('is taken beside two replicas that joined late', () => {
     assert.deepEqual(inputsAfterJoining(6_000, automatic), [
-      { type: 'long-lease', stickinessMs: 2_500 },
+      { type: 'long-lease', electionTimeoutMs: 2_500 },
     ])
   })
 

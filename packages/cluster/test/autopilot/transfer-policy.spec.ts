@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { TransferOutcome } from '@quorate/election'
 import { type Fitness, TransferPolicy } from '../../src/autopilot/transfer-policy.ts'
 
-const timing = { stickinessMs: 400, roundMs: 30 }
+const timing = { electionTimeoutMs: 400, roundMs: 30 }
 const fit: Fitness = { isReachable: true, lag: 3 }
 /** Leadership that lasts this long does not count as a failure. */
 const steadyMs = 4_000

@@ -6,7 +6,7 @@ import { fleetRules } from '../../src/lan/fleet.ts'
 import { digestOfId } from '../../src/wire/tags.ts'
 import { memberWith, partsWith } from '../builder.ts'
 
-const reviewMs = 4 * lanTiming.beatMs
+const reviewMs = 4 * lanTiming.heartbeatMs
 const { sessionTimeoutMs } = lanTiming
 const afterAll = 1_000 * sessionTimeoutMs
 
@@ -367,9 +367,9 @@ describe('voter planner', () => {
     const shown: Shown = { voters: 'abcde', missing: 'de', learners: 'x' }
     const targetVoters = leading(shown)
     const begin = reviewMs + sessionTimeoutMs
-    const roundTripMs = reviewMs + lanTiming.beatMs
+    const roundTripMs = reviewMs + lanTiming.heartbeatMs
     const changes: string[] = []
-    for (let at = begin; at < begin + 4 * reviewMs; at += lanTiming.beatMs) {
+    for (let at = begin; at < begin + 4 * reviewMs; at += lanTiming.heartbeatMs) {
       if (!targetVoters.schedule.isDue(at, true)) continue
       const change = next({ ...shown, heardAt: at - roundTripMs }, at, targetVoters)
       if (change !== undefined) changes.push(change)

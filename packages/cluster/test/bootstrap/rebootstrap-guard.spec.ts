@@ -65,14 +65,14 @@ describe('rebootstrap guard', () => {
   })
 
   it('searches until all addresses were tried, but not forever', () => {
-    const { beatMs, probeIntervalMs } = lanTiming
+    const { heartbeatMs, probeIntervalMs } = lanTiming
     const bench = new Bench({ searchesFirst: true })
     const { guard } = bench
     const bootstrapOnly = ['d', 'e'].map((id) => member(id, { clusterId: undefined, expect: 3 }))
     bench.isAsking = true
     assert.ok(guard.mayHold(bootstrapOnly, 0))
     assert.ok(guard.mayHold(bootstrapOnly, 2 * probeIntervalMs))
-    assert.equal(guard.deadline, 2 * probeIntervalMs + beatMs)
+    assert.equal(guard.deadline, 2 * probeIntervalMs + heartbeatMs)
     assert.ok(guard.mayHold(bootstrapOnly, sessionTimeoutMs - 1))
     assert.equal(guard.deadline, sessionTimeoutMs)
     assert.ok(!guard.mayHold(bootstrapOnly, sessionTimeoutMs))

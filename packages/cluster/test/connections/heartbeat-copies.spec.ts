@@ -15,7 +15,7 @@ import { encodeFrame } from '../../src/wire/frame.ts'
 type Voter = ReturnType<typeof voter>
 type Message = Parameters<typeof encode>[0]
 
-const { beatMs } = lanTiming
+const { heartbeatMs } = lanTiming
 const clusterId = 'ab'.repeat(16)
 const term = 3
 
@@ -93,8 +93,8 @@ describe('copies of heartbeats', () => {
       [wanTiming, 2],
     ] as const) {
       const { link, copiedAt } = voter('a', timing)
-      for (const now of every(timing.beatMs, 5)) {
-        link.answeredAt = now - inFlight * timing.beatMs
+      for (const now of every(timing.heartbeatMs, 5)) {
+        link.answeredAt = now - inFlight * timing.heartbeatMs
         assert.deepEqual(copiedAt('b', [now]), [])
       }
     }
@@ -102,24 +102,27 @@ describe('copies of heartbeats', () => {
 
   it('start after one unanswered heartbeat, and end after twenty', () => {
     for (const timing of [lanTiming, localTiming]) {
-      const copied = voter('a', timing).copiedAt('b', every(timing.beatMs, 60))
-      assert.deepEqual(copied, every(timing.beatMs, 19, 2 * timing.beatMs))
+      const copied = voter('a', timing).copiedAt('b', every(timing.heartbeatMs, 60))
+      assert.deepEqual(copied, every(timing.heartbeatMs, 19, 2 * timing.heartbeatMs))
     }
   })
 
   it('end sooner if sessions are short', () => {
     const { copiedAt } = voter('a', { ...lanTiming, sessionTimeoutMs: 1_200 })
-    assert.deepEqual(copiedAt('b', every(beatMs, 60)), [100, 150, 200])
+    assert.deepEqual(copiedAt('b', every(heartbeatMs, 60)), [100, 150, 200])
   })
 
   it('are sent once in each heartbeat interval, however many rounds reads start', () => {
-    assert.deepEqual(voter('a').copiedAt('b', every(1, 4 * beatMs)), [2 * beatMs, 3 * beatMs])
+    assert.deepEqual(voter('a').copiedAt('b', every(1, 4 * heartbeatMs)), [
+      2 * heartbeatMs,
+      3 * heartbeatMs,
+    ])
   })
 
   it('go neither to a learner nor to a peer without a link', () => {
     const { closed, copiedAt } = voter('a')
     closed.add('b')
-    for (const to of ['b', 'learner']) assert.deepEqual(copiedAt(to, every(beatMs, 5)), [])
+    for (const to of ['b', 'learner']) assert.deepEqual(copiedAt(to, every(heartbeatMs, 5)), [])
   })
 
   it('are answered by datagram only, and the same heartbeat over the link is answered there', () => {

@@ -3,13 +3,13 @@ import { economyTiming, lanTiming, type PeerId } from '@quorate/kernel'
 import { Relay } from '../../src/connections/relay.ts'
 import { Detour } from '../../src/wire/generated/frame.js'
 
-const { beatMs } = lanTiming
+const { heartbeatMs } = lanTiming
 /**
  * A peer is missing after three unanswered heartbeats, and probed twenty heartbeats later. Checks
  * run every second heartbeat.
  */
-const patienceMs = 27 * beatMs
-const renewalMs = 20 * beatMs
+const patienceMs = 27 * heartbeatMs
+const renewalMs = 20 * heartbeatMs
 const frame = Uint8Array.of(1, 2, 3)
 
 /** The peers a, b, c and d, linked as `open` specifies. Messages arrive immediately. */
@@ -45,7 +45,7 @@ class Bench {
         links,
         isAlive: (peer) => !this.dead.has(peer),
         isSilent: (peer) =>
-          this.leader === id && this.now - (this.#answered.get(peer) ?? 0) >= 3 * beatMs,
+          this.leader === id && this.now - (this.#answered.get(peer) ?? 0) >= 3 * heartbeatMs,
         others: () => ids.filter((other) => other !== id),
         demand: (peer) => this.closed.delete(`${id} ${peer}`),
         send: (to, message) => this.#send(id, to, Detour.decode(message)),
@@ -76,7 +76,7 @@ class Bench {
 
   run(forMs: number): void {
     for (const until = this.now + forMs; this.now < until; this.now += 10) {
-      if (this.now % beatMs === 0) this.#beat()
+      if (this.now % heartbeatMs === 0) this.#beat()
       for (const [id, detours] of this.#peers) {
         const lookAt = detours.deadline(id === this.leader) ?? Number.POSITIVE_INFINITY
         if (!this.dead.has(id) && lookAt <= this.now) detours.tick(this.now)

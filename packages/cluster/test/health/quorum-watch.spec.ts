@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { Clock } from '@quorate/kernel'
 import { QuorumWatch } from '../../src/index.ts'
 
-const stickinessMs = 400
+const electionTimeoutMs = 400
 const sessionTimeoutMs = 5_000
 
 function setUp(heard?: () => Promise<void> | undefined, safetyPeriodMs?: number) {
@@ -30,8 +30,8 @@ function setUp(heard?: () => Promise<void> | undefined, safetyPeriodMs?: number)
     for (let left = ms; left > 0; left--) stall(1)
   }
   const reported: boolean[] = []
-  const report = (isThere: boolean) => void reported.push(isThere)
-  const timing = { stickinessMs, sessionTimeoutMs, safetyPeriodMs }
+  const report = (isAvailable: boolean) => void reported.push(isAvailable)
+  const timing = { electionTimeoutMs, sessionTimeoutMs, safetyPeriodMs }
   const watch = new QuorumWatch({ clock, timing, tell: report, heard })
   return { watch, pass, stall, told: reported, timers }
 }
@@ -41,9 +41,9 @@ describe('quorum watch', () => {
     const { watch, pass, told: reported, timers } = setUp()
     watch.onLeader(undefined)
     pass(10_000)
-    assert.equal(watch.isThere, false)
+    assert.equal(watch.isAvailable, false)
     watch.onLeader('a')
-    assert.equal(watch.isThere, true)
+    assert.equal(watch.isAvailable, true)
     assert.deepEqual(reported, [])
     assert.equal(timers.size, 0)
   })
@@ -54,44 +54,44 @@ describe('quorum watch', () => {
       watch.onLeader(leader)
       pass(60_000)
       watch.onLeader(undefined)
-      pass(2 * stickinessMs - 1)
+      pass(2 * electionTimeoutMs - 1)
     }
     watch.onLeader('a')
     pass(60_000)
     assert.deepEqual(reported, [])
-    assert.equal(watch.isThere, true)
+    assert.equal(watch.isAvailable, true)
   })
 
   it('is lost after two continuous election timeouts without a known leader', () => {
     const { watch, pass, told: reported } = setUp()
     watch.onLeader('a')
     watch.onLeader(undefined)
-    pass(stickinessMs)
+    pass(electionTimeoutMs)
     // Reported again, as after a failed campaign. The wait does not restart.
     watch.onLeader(undefined)
-    pass(stickinessMs - 1)
+    pass(electionTimeoutMs - 1)
     assert.deepEqual(reported, [])
     pass(1)
     assert.deepEqual(reported, [false])
-    assert.equal(watch.isThere, false)
+    assert.equal(watch.isAvailable, false)
     watch.onLeader(undefined)
     pass(60_000)
     assert.deepEqual(reported, [false], 'once')
     watch.onLeader('b')
     assert.deepEqual(reported, [false, true])
-    assert.equal(watch.isThere, true)
+    assert.equal(watch.isAvailable, true)
   })
 
   it('is lost when a majority has no disk space for as long, even with a leader, and regained with space', () => {
     const { watch, pass, told: reported } = setUp()
     watch.onLeader('a')
     watch.onRoom(false)
-    pass(stickinessMs)
+    pass(electionTimeoutMs)
     // A change of leader makes no difference.
     watch.onLeader(undefined)
     watch.onLeader('b')
     assert.equal(watch.isVacant, false)
-    pass(stickinessMs - 1)
+    pass(electionTimeoutMs - 1)
     assert.deepEqual(reported, [])
     pass(1)
     assert.deepEqual(reported, [false])
@@ -103,7 +103,7 @@ describe('quorum watch', () => {
     watch.onLeader('c')
     assert.deepEqual(reported, [false, true])
     watch.onRoom(false)
-    pass(2 * stickinessMs - 1)
+    pass(2 * electionTimeoutMs - 1)
     watch.onRoom(true)
     pass(60_000)
     assert.deepEqual(reported, [false, true], 'it was full for a moment')
@@ -115,13 +115,13 @@ describe('quorum watch', () => {
     watch.onLeader(undefined)
     stall(20_000)
     assert.deepEqual(reported, [])
-    pass(stickinessMs - 1)
+    pass(electionTimeoutMs - 1)
     watch.onLeader('b')
     pass(60_000)
     assert.deepEqual(reported, [])
     watch.onLeader(undefined)
     stall(20_000)
-    pass(stickinessMs)
+    pass(electionTimeoutMs)
     assert.deepEqual(reported, [false], 'it is then lost if no leader was heard')
   })
 

@@ -4,7 +4,7 @@ import { maxLearners } from '@quorate/replicated-state'
 import { HeardVoters } from '../../src/readiness/heard-voters.ts'
 import { partsWith } from '../builder.ts'
 
-const patienceMs = lanTiming.beatMs + lanTiming.leaseMs
+const patienceMs = lanTiming.heartbeatMs + lanTiming.leaseMs
 
 /** The leader `a` of the voters a, b and c. `facts` describe c. */
 function leader(facts = {}) {

@@ -93,7 +93,7 @@ describe('the readiness of a peer', () => {
     const { readiness, facts, pass, parts } = joined()
     facts.reason = 'a vote moves'
     pass(60_000)
-    parts.timing = { ...lanTiming, beatMs: 15 }
+    parts.timing = { ...lanTiming, heartbeatMs: 15 }
     for (let i = 0; i < 3; i++) {
       const now = readiness.deadline()
       readiness.work(now)

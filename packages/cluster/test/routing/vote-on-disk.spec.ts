@@ -60,7 +60,7 @@ class Run {
     await run.input({ type: 'tick' })
     for (const peer of ['b', 'c']) await run.input({ type: 'link-opened', peer, address })
     // A restarted voter protects its forgotten leader for a while.
-    run.#now += lanTiming.stickinessMs + 1
+    run.#now += lanTiming.electionTimeoutMs + 1
     return run
   }
 

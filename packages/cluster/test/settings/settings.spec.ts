@@ -47,8 +47,11 @@ describe('settings', () => {
       memory,
     )
     assert.equal(error?.code, 'ERR_QUORATE_SETTINGS')
-    const { beatMs } = wanTiming
-    assert.match(String(error?.data.difference), new RegExp(`^beatMs is ${beatMs} here and 50 in`))
+    const { heartbeatMs } = wanTiming
+    assert.match(
+      String(error?.data.difference),
+      new RegExp(`^heartbeatMs is ${heartbeatMs} here and 50 in`),
+    )
     assert.doesNotMatch(String(error?.data.difference), /store/)
   })
 

@@ -140,12 +140,12 @@ describe('the links that a peer tests if it does not lead', () => {
 describe('a voter that misses heartbeats', () => {
   /** When a peer that leads from time 0 asks for probes, if `c` has never answered it. */
   function probeTimes(timing, untilMs) {
-    const silentMs = (peer) => (peer === 'b' ? timing.beatMs : Infinity)
+    const silentMs = (peer) => (peer === 'b' ? timing.heartbeatMs : Infinity)
     const election = { leader: 'a', leaderLease: { silentMs, linkSilentMs: silentMs } }
     const { parts, inputs, at } = peerWith({ timing, election })
     const watch = new PathWatch(parts)
     const times = []
-    for (let now = 0; now <= untilMs; now += timing.beatMs) {
+    for (let now = 0; now <= untilMs; now += timing.heartbeatMs) {
       at(now)
       watch.work(now)
       for (const input of inputs.splice(0)) {

@@ -24,7 +24,7 @@ interface Acknowledged {
 
 /** What a heartbeat asks its receiver to promise, and the lease that this promise supports. */
 export interface Periods {
-  readonly stickinessMs: number
+  readonly electionTimeoutMs: number
   readonly leaseMs: number
   /** Whether a voter may be of 0.1.0, which promises only the usual timeout and repeats none. */
   readonly needsEcho?: boolean
@@ -33,9 +33,9 @@ export interface Periods {
 export interface LeaderLeaseOptions {
   readonly id: PeerId
   readonly term: Term
-  readonly timing: { readonly beatMs: number; readonly leaseMs: number }
+  readonly timing: { readonly heartbeatMs: number; readonly leaseMs: number }
   /** Returns the stickiness that a heartbeat asks for; undefined if the timing never changes. */
-  readonly stickinessMs?: () => number | undefined
+  readonly electionTimeoutMs?: () => number | undefined
   /** Returns the periods of the next round, if they are longer than those of `timing`. */
   readonly longPeriods?: () => Periods | undefined
   /** Returns the length of this peer's stalls, while it keeps stalling. */
@@ -48,7 +48,7 @@ export class LeaderLease {
   readonly #id: PeerId
   readonly #term: Term
   readonly #timing: LeaderLeaseOptions['timing']
-  readonly #stickinessMs: LeaderLeaseOptions['stickinessMs']
+  readonly #electionTimeoutMs: LeaderLeaseOptions['electionTimeoutMs']
   readonly #longPeriods: LeaderLeaseOptions['longPeriods']
   readonly #stallMs: LeaderLeaseOptions['stallMs']
   readonly #voterSet: VoterSet
@@ -87,7 +87,7 @@ export class LeaderLease {
     this.#id = options.id
     this.#term = options.term
     this.#timing = options.timing
-    this.#stickinessMs = options.stickinessMs
+    this.#electionTimeoutMs = options.electionTimeoutMs
     this.#longPeriods = options.longPeriods
     this.#stallMs = options.stallMs
     this.#heartbeat = { type: 'beat', term: options.term, round: 0 }
@@ -95,8 +95,8 @@ export class LeaderLease {
     this.#outbox = options.outbox
   }
 
-  get #beatMs(): number {
-    return this.#timing.beatMs
+  get #heartbeatMs(): number {
+    return this.#timing.heartbeatMs
   }
 
   get #leaseMs(): number {
@@ -105,7 +105,7 @@ export class LeaderLease {
 
   /** Two per lease, so that one can be late without a learner losing its leader. */
   get #heartbeatsPerLearnerHeartbeat(): number {
-    return Math.max(1, Math.floor(this.#leaseMs / (2 * this.#beatMs)))
+    return Math.max(1, Math.floor(this.#leaseMs / (2 * this.#heartbeatMs)))
   }
 
   /**
@@ -158,7 +158,7 @@ export class LeaderLease {
   isAnswering(peer: PeerId, now: Instant): boolean {
     if (now - this.linkAcknowledgedAt(peer) <= this.#leaseMs) return true
     const nextAt = this.#answers.get(peer)?.nextAt ?? Number.NEGATIVE_INFINITY
-    return !this.#voterSet.isVoter(peer) && now <= nextAt + this.#leaseMs - 2 * this.#beatMs
+    return !this.#voterSet.isVoter(peer) && now <= nextAt + this.#leaseMs - 2 * this.#heartbeatMs
   }
 
   /** An answer to this learner has left, which replaces its heartbeats until the next one is due. */
@@ -169,7 +169,7 @@ export class LeaderLease {
   /** An answer waits for a heartbeat round, so it may be a little late. */
   #isQuiet(learner: PeerId, now: Instant): boolean {
     const answer = this.#answers.get(learner)
-    if (answer === undefined || now >= answer.nextAt + 2 * this.#beatMs) return false
+    if (answer === undefined || now >= answer.nextAt + 2 * this.#heartbeatMs) return false
     return this.linkAcknowledgedAt(learner) >= this.#askedAt
   }
 
@@ -217,7 +217,7 @@ export class LeaderLease {
    * lease.
    */
   beat(now: Instant): void {
-    this.#nextHeartbeatAt = now + this.#beatMs
+    this.#nextHeartbeatAt = now + this.#heartbeatMs
     const heartbeat = this.#startRound(now)
     this.#lastHeartbeatAt = now
     if (this.#heartbeats++ % this.#heartbeatsPerLearnerHeartbeat > 0) return
@@ -289,9 +289,9 @@ export class LeaderLease {
     const leaseMs = long?.leaseMs ?? this.#leaseMs
     this.#echoedLeaseMs[this.#round % windowRounds] = leaseMs
     this.#roundLeaseMs[this.#round % windowRounds] = long?.needsEcho ? this.#leaseMs : leaseMs
-    const stickinessMs = long?.stickinessMs ?? this.#stickinessMs?.()
+    const electionTimeoutMs = long?.electionTimeoutMs ?? this.#electionTimeoutMs?.()
     const plain = { type: 'beat', term: this.#term, round: this.#round } as const
-    const timed = stickinessMs === undefined ? plain : { ...plain, stickinessMs }
+    const timed = electionTimeoutMs === undefined ? plain : { ...plain, electionTimeoutMs }
     const stallMs = this.#stallMs?.()
     const heartbeat = stallMs === undefined ? timed : { ...timed, stallMs }
     this.#heartbeat = heartbeat

@@ -20,7 +20,7 @@ export class LostLeases {
   readonly #outbox: Outbox
   readonly #stalls: Stalls
   /** The election timeout to ask for; undefined while the host reports no overload. */
-  #stickinessMs: number | undefined
+  #electionTimeoutMs: number | undefined
   #leader: PeerId | undefined
   #term: Term = 0
   /** What the latest heartbeats have shown. A successor sends its own before it learns of the loss. */
@@ -33,8 +33,8 @@ export class LostLeases {
     this.#stalls = stalls
   }
 
-  onOverload(stickinessMs: number | undefined): void {
-    this.#stickinessMs = stickinessMs
+  onOverload(electionTimeoutMs: number | undefined): void {
+    this.#electionTimeoutMs = electionTimeoutMs
   }
 
   onLeader(leader: PeerId, term: Term, now: Instant): void {
@@ -78,15 +78,16 @@ export class LostLeases {
   }
 
   /** What the next heartbeat asks for; undefined for the usual timeout. Asking renews the loss. */
-  stickinessMs(now: Instant): number | undefined {
+  electionTimeoutMs(now: Instant): number | undefined {
     const wasLong = this.#isLong
-    const isRepeating = this.#stalls.repeatsBaseline(now) && this.#stickinessMs !== undefined
+    const isRepeating = this.#stalls.repeatsBaseline(now) && this.#electionTimeoutMs !== undefined
     if (isRepeating) this.#stalls.baseline.renew(now)
-    const isNeeded = isRepeating || now < this.#lostAt + countedTimeouts * (this.#stickinessMs ?? 0)
+    const isNeeded =
+      isRepeating || now < this.#lostAt + countedTimeouts * (this.#electionTimeoutMs ?? 0)
     this.#isLong = isNeeded && this.#stalls.healthierVoter(now) === undefined
     if (!this.#isLong) return undefined
     if (!wasLong) this.#outbox.mark('lease-lengthened')
     this.#lostAt = now
-    return this.#stickinessMs
+    return this.#electionTimeoutMs
   }
 }

@@ -33,7 +33,7 @@ export interface LeaderStalls {
 export class Stalls {
   readonly #id: PeerId
   readonly baseline: WorkBaseline
-  readonly #timing: { readonly stickinessMs: number; readonly leaseMs: number }
+  readonly #timing: { readonly electionTimeoutMs: number; readonly leaseMs: number }
   readonly #voterSet: VoterSet
   #stalls: Stall[] = []
   /** When each voter last reported stalls that were far shorter than this peer's. */
@@ -47,7 +47,7 @@ export class Stalls {
 
   constructor(
     id: PeerId,
-    timing: { readonly stickinessMs: number; readonly leaseMs: number },
+    timing: { readonly electionTimeoutMs: number; readonly leaseMs: number },
     voterSet: VoterSet,
   ) {
     this.#id = id
@@ -57,7 +57,7 @@ export class Stalls {
   }
 
   get #recentMs(): number {
-    return recentTimeouts * this.#timing.stickinessMs
+    return recentTimeouts * this.#timing.electionTimeoutMs
   }
 
   onStall(ms: number, successors: readonly PeerId[] | undefined, now: Instant): void {

@@ -11,13 +11,13 @@ import type { Instant, PeerId } from '@quorate/kernel'
 const keptTimeouts = 150
 
 export class WorkBaseline {
-  readonly #timing: { readonly stickinessMs: number }
+  readonly #timing: { readonly electionTimeoutMs: number }
   /** The leader that has lost its lease, and the time by which its stalls must have ended. */
   #former: { readonly peer: PeerId; readonly until: Instant; ms: number } | undefined
   #ms = 0
   #until: Instant = Number.NEGATIVE_INFINITY
 
-  constructor(timing: { readonly stickinessMs: number }) {
+  constructor(timing: { readonly electionTimeoutMs: number }) {
     this.#timing = timing
   }
 
@@ -48,6 +48,6 @@ export class WorkBaseline {
   }
 
   renew(now: Instant): void {
-    this.#until = now + keptTimeouts * this.#timing.stickinessMs
+    this.#until = now + keptTimeouts * this.#timing.electionTimeoutMs
   }
 }

@@ -34,13 +34,13 @@ const messages = new MessageTable<ElectionMessage>({
   beat: {
     term,
     round: isNumber,
-    stickinessMs: optionalField(isPeriod),
+    electionTimeoutMs: optionalField(isPeriod),
     stallMs: optionalField(isPeriod),
   },
   'beat-ack': {
     term,
     round: isNumber,
-    stickinessMs: optionalField(isPeriod),
+    electionTimeoutMs: optionalField(isPeriod),
     stallMs: optionalField(isPeriod),
   },
   ask: { term, ...rank },

@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict'
 import { majority, type PeerId, seededRandom } from '@quorate/kernel'
 import {
-  encodeFoundingRecord,
-  Founding,
-  type FoundingEffect,
-  type FoundingInput,
-  type FoundingMessage,
-  type FoundingState,
+  Bootstrap,
+  type BootstrapEffect,
+  type BootstrapInput,
+  type BootstrapMessage,
+  type BootstrapState,
+  encodeBootstrapRecord,
   type Proposal,
 } from '../../src/index.ts'
 import { roundMs, settings, World } from '../support/bootstrap-network.ts'
@@ -49,7 +49,13 @@ describe('bootstrap', () => {
   })
 
   it('does not send an acceptance before it is durable', () => {
-    const machine = new Founding({ id: 'b', expect: 2, settings, random: seededRandom(1), roundMs })
+    const machine = new Bootstrap({
+      id: 'b',
+      expect: 2,
+      settings,
+      random: seededRandom(1),
+      roundMs,
+    })
     const proposal = { id: '0'.repeat(32), voters: ['a', 'b'], settings }
     const effects = machine.step(
       { type: 'message', from: 'a', message: { type: 'propose', proposal } },
@@ -158,7 +164,7 @@ describe('bootstrap', () => {
   it('a peer that abandoned still installs when it learns that another peer did', () => {
     const foundingId = proposal3.id
     const founded = { type: 'founded', proposal: proposal3 } as const
-    const words: FoundingInput[] = [
+    const words: BootstrapInput[] = [
       { type: 'message', from: 'b', message: founded },
       { type: 'heard-founded', foundingId },
       { type: 'withdraw', foundingId },
@@ -208,7 +214,7 @@ describe('bootstrap', () => {
   })
 
   it('restores every state after a restart', () => {
-    const firstWords = (machine: Founding) => said(machine.step({ type: 'tick' }, 1))
+    const firstWords = (machine: Bootstrap) => said(machine.step({ type: 'tick' }, 1))
     const accepted = restored('accepted')
     assert.deepEqual(firstWords(accepted), ['accept', 'accept'])
     accepted.step({ type: 'tick' }, 1 + 30 * roundMs)
@@ -383,21 +389,21 @@ function waiting(world: World, id: PeerId): (readonly PeerId[])[] {
 const proposal3: Proposal = { id: '0'.repeat(32), voters: ['a', 'b', 'c'], settings }
 
 /** Peer c of three, restarted with this record. */
-function restored(state: FoundingState): Founding {
+function restored(state: BootstrapState): Bootstrap {
   const isOver = state === 'free' || state === 'abandoned'
-  const record = encodeFoundingRecord({
+  const record = encodeBootstrapRecord({
     state,
     proposal: state === 'free' ? undefined : proposal3,
     abandoned: isOver ? [proposal3.id] : [],
   })
   const random = seededRandom(1)
-  return new Founding({ id: 'c', expect: 3, settings, random, roundMs, restored: record })
+  return new Bootstrap({ id: 'c', expect: 3, settings, random, roundMs, restored: record })
 }
 
-function from(peer: PeerId, message: FoundingMessage): FoundingInput {
+function from(peer: PeerId, message: BootstrapMessage): BootstrapInput {
   return { type: 'message', from: peer, message }
 }
 
-function said(effects: readonly FoundingEffect[]): string[] {
+function said(effects: readonly BootstrapEffect[]): string[] {
   return effects.flatMap((effect) => (effect.type === 'send' ? effect.message.type : []))
 }

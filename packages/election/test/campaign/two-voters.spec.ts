@@ -7,7 +7,7 @@ const last = { term: 4, index: 10 }
 const request = { type: 'pre-vote-request', term: 6, last, priority: 1 }
 
 const leaderless = (voters = ['a', 'b']) =>
-  Bench.follower('a', voters, 'b').wait(lanTiming.stickinessMs)
+  Bench.follower('a', voters, 'b').wait(lanTiming.electionTimeoutMs)
 const answersOf = (bench) => bench.sent().map(({ type, granted }) => granted ?? type)
 
 describe('the less preferred of two voters', () => {

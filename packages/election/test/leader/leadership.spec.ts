@@ -4,7 +4,7 @@ import { Bench } from '../support/harness.ts'
 
 const three = ['a', 'b', 'c']
 const last = { term: 4, index: 10 }
-const { stickinessMs, leaseMs, beatMs } = lanTiming
+const { electionTimeoutMs, leaseMs, heartbeatMs } = lanTiming
 
 for (const algorithm of ['bully', 'ring'] as const) {
   describe(`election: the lease (${algorithm})`, () => {
@@ -24,7 +24,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       bench.receive('a', { type: 'beat-ack', term: 5, round: 1 })
       bench.receive('a', { type: 'beat-ack', term: 5, round: 1 })
       assert.equal(bench.election.isLeader(bench.now), false)
-      bench.wait(beatMs).tick().receive('b', { type: 'beat-ack', term: 5, round: 2 })
+      bench.wait(heartbeatMs).tick().receive('b', { type: 'beat-ack', term: 5, round: 2 })
       // Two others have acknowledged round 1 or a later one.
       assert.equal(bench.election.leaseUntil, sentAt + leaseMs)
     })
@@ -41,7 +41,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
     it('sends a due heartbeat on any input, and none once the lease has ended', () => {
       const bench = Bench.leader('c', three, algorithm)
       const heartbeats = () => bench.sent().filter(({ type }) => type === 'beat').length
-      bench.wait(beatMs - 1).input({ type: 'alive', peer: 'a' })
+      bench.wait(heartbeatMs - 1).input({ type: 'alive', peer: 'a' })
       assert.equal(heartbeats(), 0)
       bench.wait(1).input({ type: 'alive', peer: 'a' })
       assert.equal(heartbeats(), 2)
@@ -59,7 +59,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       })
       const end = bench.election.leaseUntil
       bench.input({ type: 'confirm', id: 1 })
-      while (bench.now < end - beatMs) bench.wait(beatMs).tick()
+      while (bench.now < end - heartbeatMs) bench.wait(heartbeatMs).tick()
       bench.forget().wait(end - bench.now)
       assert.equal(bench.election.isLeader(bench.now), false)
       bench.tick()
@@ -84,7 +84,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
         round: 1,
       })
       const end = bench.election.leaseUntil
-      while (bench.now < end - beatMs) bench.wait(beatMs).tick()
+      while (bench.now < end - heartbeatMs) bench.wait(heartbeatMs).tick()
       bench.wait(end - 1 - bench.now).input({ type: 'voters', voters: [...three] })
       assert.equal(bench.election.leaseUntil, end)
       assert.equal(bench.wait(1).tick().election.role, 'follower')
@@ -153,7 +153,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       })
       const reported = () => bench.sent().map(({ to }) => to)
       const heartbeats = Array.from({ length: 6 }, () => {
-        bench.wait(beatMs).tick()
+        bench.wait(heartbeatMs).tick()
         return reported()
       })
       const voters = ['a', 'b']
@@ -223,8 +223,8 @@ for (const algorithm of ['bully', 'ring'] as const) {
     })
 
     it('appends and snapshots from the leader count as heartbeats', () => {
-      const bench = Bench.follower('b', three, 'c', algorithm).wait(stickinessMs - 1)
-      bench.input({ type: 'observe', from: 'c', term: 5, leads: true }).wait(stickinessMs - 1)
+      const bench = Bench.follower('b', three, 'c', algorithm).wait(electionTimeoutMs - 1)
+      bench.input({ type: 'observe', from: 'c', term: 5, leads: true }).wait(electionTimeoutMs - 1)
       assert.deepEqual(bench.tick().effects(), [])
     })
   })
@@ -255,7 +255,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
       const bench = Bench.leader('c', three, algorithm).forget()
       bench.input({ type: 'confirm', id: 1, isPatient: true })
       assert.deepEqual(answers(bench), [])
-      bench.wait(beatMs).tick().forget()
+      bench.wait(heartbeatMs).tick().forget()
       bench.receive('a', { type: 'beat-ack', term: 5, round: 1 })
       assert.deepEqual(answers(bench), [], 'that heartbeat was sent before the request')
       bench.receive('b', { type: 'beat-ack', term: 5, round: 2 })
@@ -275,7 +275,7 @@ for (const algorithm of ['bully', 'ring'] as const) {
 
     it('the next regular heartbeat replaces a lost round', () => {
       const bench = Bench.leader('c', three, algorithm).input({ type: 'confirm', id: 1 })
-      bench.input({ type: 'confirm', id: 2 }).wait(beatMs).tick().forget()
+      bench.input({ type: 'confirm', id: 2 }).wait(heartbeatMs).tick().forget()
       bench.receive('a', { type: 'beat-ack', term: 5, round: 3 })
       assert.deepEqual(answers(bench), [
         { type: 'confirmed', id: 1 },

@@ -5,7 +5,7 @@ import { Network, noFaults, type Peer } from '../support/network.ts'
 
 const three = ['a', 'b', 'c']
 const last = { term: 4, index: 10 }
-const { roundMs, stickinessMs } = lanTiming
+const { roundMs, electionTimeoutMs } = lanTiming
 
 /** A leader of term 5 with a valid lease. */
 function leader(): Bench {
@@ -120,7 +120,7 @@ describe('transfer: at the leader', () => {
     const handedOver = () => quiescing().input({ type: 'quiesced', target: 'b' }).forget()
     const waitMs = (bench: ReturnType<typeof handedOver>) => bench.election.deadline()! - bench.now
     const confirmation = { type: 'prepared', term: 5, isReady: true } as const
-    assert.equal(waitMs(handedOver().receive('b', confirmation)), 0.75 * stickinessMs)
+    assert.equal(waitMs(handedOver().receive('b', confirmation)), 0.75 * electionTimeoutMs)
     assert.ok(waitMs(handedOver().receive('a', confirmation)) <= 3 * roundMs)
     assert.ok(waitMs(handedOver().receive('b', { ...confirmation, term: 4 })) <= 3 * roundMs)
   })
@@ -262,7 +262,7 @@ describe('transfer: at the other voters', () => {
 
   it('a hand-over does not release a restarted voter, which has forgotten its leader', () => {
     const bench = new Bench('a', { restored: { term: 5 }, hasRestarted: true })
-    bench.input({ type: 'voters', voters: three }).wait(stickinessMs - 1)
+    bench.input({ type: 'voters', voters: three }).wait(electionTimeoutMs - 1)
     bench.receive('b', { type: 'vote-request', term: 6, last, handedOver: 5 })
     assert.deepEqual(bench.sent(), [{ to: 'b', type: 'vote', term: 6, granted: false }])
   })

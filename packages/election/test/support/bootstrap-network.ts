@@ -3,12 +3,12 @@ import assert from 'node:assert/strict'
 import type { PeerId } from '@quorate/kernel'
 import { TestNetwork, TestProcess } from '@quorate/kernel/testing'
 import {
-  decodeFoundingMessage,
-  encodeFoundingMessage,
-  Founding,
-  type FoundingEffect,
-  type FoundingInput,
-  type FoundingMessage,
+  Bootstrap,
+  type BootstrapEffect,
+  type BootstrapInput,
+  type BootstrapMessage,
+  decodeBootstrapMessage,
+  encodeBootstrapMessage,
 } from '../../src/index.ts'
 
 export const roundMs = 30
@@ -19,9 +19,9 @@ interface Proposal {
   readonly voters: readonly PeerId[]
 }
 
-export class BootstrapPeer extends TestProcess<FoundingInput, FoundingEffect> {
-  readonly effects: FoundingEffect[] = []
-  machine!: Founding
+export class BootstrapPeer extends TestProcess<BootstrapInput, BootstrapEffect> {
+  readonly effects: BootstrapEffect[] = []
+  machine!: Bootstrap
   settings: Uint8Array = settings
   stored: Uint8Array | undefined
   /** The proposal that this peer has durably installed. */
@@ -37,11 +37,11 @@ export class BootstrapPeer extends TestProcess<FoundingInput, FoundingEffect> {
     const { id, settings, stored: restored } = this
     const { expect } = this.#world
     const random = this.#world.fork()
-    this.machine = new Founding({ id, expect, settings, random, roundMs, restored })
+    this.machine = new Bootstrap({ id, expect, settings, random, roundMs, restored })
     this.boot(this.machine)
   }
 
-  protected perform(effects: readonly FoundingEffect[]): void {
+  protected perform(effects: readonly BootstrapEffect[]): void {
     for (const effect of effects) {
       this.effects.push(effect)
       if (effect.type === 'send') this.#send(effect.to, effect.message)
@@ -58,10 +58,10 @@ export class BootstrapPeer extends TestProcess<FoundingInput, FoundingEffect> {
     }
   }
 
-  #send(to: PeerId, sent: FoundingMessage): void {
+  #send(to: PeerId, sent: BootstrapMessage): void {
     const world = this.#world
     if (!world.passes(this.id, to, sent)) return
-    const message = decodeFoundingMessage(encodeFoundingMessage(sent))
+    const message = decodeBootstrapMessage(encodeBootstrapMessage(sent))
     assert.ok(message !== undefined)
     world.transmit(() => world.input(to, { type: 'message', from: this.id, message }))
   }
@@ -72,7 +72,7 @@ export class World extends TestNetwork<BootstrapPeer> {
   readonly everInstalled = new Map<string, readonly PeerId[]>()
   readonly expect: number
   /** Decides which messages are delivered, apart from random loss. */
-  passes: (from: PeerId, to: PeerId, message: FoundingMessage) => boolean = () => true
+  passes: (from: PeerId, to: PeerId, message: BootstrapMessage) => boolean = () => true
 
   /** The peer `other` has different settings. */
   constructor(seed: number, expect: number, ids: readonly PeerId[], other?: PeerId) {
@@ -94,7 +94,7 @@ export class World extends TestNetwork<BootstrapPeer> {
     for (const id of peers) this.see(id, peers)
   }
 
-  input(id: PeerId, input: FoundingInput): void {
+  input(id: PeerId, input: BootstrapInput): void {
     this.peer(id).input(input)
   }
 

@@ -45,7 +45,7 @@ export class Bench {
     algorithm: Algorithm = 'bully',
   ): Bench {
     const bench = new Bench(id, { restored, algorithm })
-    bench.now += lanTiming.stickinessMs
+    bench.now += lanTiming.electionTimeoutMs
     bench.input({ type: 'position', last: { term: 4, index: 10 } })
     for (const peer of voters) {
       if (peer !== id) {

@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { integerBelow, seededRandom } from '@quorate/kernel'
 import { sized } from '@quorate/kernel/test-size'
 import {
+  type BootstrapMessage,
+  type BootstrapRecord,
+  decodeBootstrapMessage,
+  decodeBootstrapRecord,
   decodeElectionMessage,
-  decodeFoundingMessage,
-  decodeFoundingRecord,
   decodeVote,
   type ElectionMessage,
+  encodeBootstrapMessage,
+  encodeBootstrapRecord,
   encodeElectionMessage,
-  encodeFoundingMessage,
-  encodeFoundingRecord,
   encodeVote,
-  type FoundingMessage,
-  type FoundingRecord,
   type Proposal,
 } from '../../src/index.ts'
 
@@ -46,7 +46,7 @@ const proposal: Proposal = {
   settings: new Uint8Array([1, 2, 3]),
 }
 const { id } = proposal
-const bootstrapMessages: FoundingMessage[] = [
+const bootstrapMessages: BootstrapMessage[] = [
   { type: 'propose', proposal },
   { type: 'propose', proposal: { id, voters: ['a'], settings: new Uint8Array() } },
   { type: 'accept', id },
@@ -56,7 +56,7 @@ const bootstrapMessages: FoundingMessage[] = [
   { type: 'refuse', id, settings: new Uint8Array([9]) },
   { type: 'founded', proposal },
 ]
-const records: FoundingRecord[] = [
+const records: BootstrapRecord[] = [
   { state: 'free', abandoned: [] },
   { state: 'free', abandoned: [id, id] },
   { state: 'accepted', proposal, abandoned: [] },
@@ -71,10 +71,10 @@ describe('wire', () => {
       assert.deepEqual(decodeElectionMessage(encodeElectionMessage(message)), message)
     }
     for (const message of bootstrapMessages) {
-      assert.deepEqual(decodeFoundingMessage(encodeFoundingMessage(message)), message)
+      assert.deepEqual(decodeBootstrapMessage(encodeBootstrapMessage(message)), message)
     }
     for (const record of records) {
-      assert.deepEqual(decodeFoundingRecord(encodeFoundingRecord(record)), record)
+      assert.deepEqual(decodeBootstrapRecord(encodeBootstrapRecord(record)), record)
     }
     assert.deepEqual(decodeVote(encodeVote({ term: 7, vote: 'a' })), { term: 7, vote: 'a' })
     assert.deepEqual(decodeVote(encodeVote({ term: 7 })), { term: 7 })
@@ -127,18 +127,18 @@ describe('wire', () => {
   it('refuses proposals with unordered, repeated, too many or nameless voters', () => {
     const many = Array.from({ length: 65 }, (_, i) => `peer-${String(i).padStart(2, '0')}`)
     for (const voters of [[], ['b', 'a'], ['a', 'a'], [''], ['x'.repeat(129)], many]) {
-      const bytes = encodeFoundingMessage({ type: 'propose', proposal: { ...proposal, voters } })
-      assert.equal(decodeFoundingMessage(bytes), undefined, voters.join())
+      const bytes = encodeBootstrapMessage({ type: 'propose', proposal: { ...proposal, voters } })
+      assert.equal(decodeBootstrapMessage(bytes), undefined, voters.join())
     }
     for (const wrong of ['', 'A'.repeat(32), '0'.repeat(33)]) {
       assert.equal(
-        decodeFoundingMessage(encodeFoundingMessage({ type: 'accept', id: wrong })),
+        decodeBootstrapMessage(encodeBootstrapMessage({ type: 'accept', id: wrong })),
         undefined,
       )
     }
     const settings = new Uint8Array(16_385)
-    const large = encodeFoundingMessage({ type: 'founded', proposal: { ...proposal, settings } })
-    assert.equal(decodeFoundingMessage(large), undefined)
+    const large = encodeBootstrapMessage({ type: 'founded', proposal: { ...proposal, settings } })
+    assert.equal(decodeBootstrapMessage(large), undefined)
   })
 
   it('never throws, and round-trips whatever it decodes (seeded fuzz)', function () {
@@ -146,8 +146,8 @@ describe('wire', () => {
     const random = seededRandom(7)
     const written = [
       ...messages.map(encodeElectionMessage),
-      ...bootstrapMessages.map(encodeFoundingMessage),
-      ...records.map(encodeFoundingRecord),
+      ...bootstrapMessages.map(encodeBootstrapMessage),
+      ...records.map(encodeBootstrapRecord),
       encodeVote({ term: 7, vote: 'a' }),
     ]
     let understood = 0
@@ -160,11 +160,11 @@ describe('wire', () => {
         understood++
         assert.deepEqual(decodeElectionMessage(encodeElectionMessage(message)), message)
       }
-      const bootstrap = decodeFoundingMessage(bytes)
+      const bootstrap = decodeBootstrapMessage(bytes)
       if (bootstrap !== undefined) {
-        assert.deepEqual(decodeFoundingMessage(encodeFoundingMessage(bootstrap)), bootstrap)
+        assert.deepEqual(decodeBootstrapMessage(encodeBootstrapMessage(bootstrap)), bootstrap)
       }
-      decodeFoundingRecord(bytes)
+      decodeBootstrapRecord(bytes)
       decodeVote(bytes)
     }
     assert.ok(understood > tries / 30, 'the fuzzer also makes messages that are well formed')
@@ -173,9 +173,9 @@ describe('wire', () => {
   it('deep nesting and huge lengths cost nothing', () => {
     for (let byte = 0; byte < 256; byte++) {
       decodeElectionMessage(new Uint8Array(1_000).fill(byte))
-      decodeFoundingMessage(new Uint8Array(100_000).fill(byte))
+      decodeBootstrapMessage(new Uint8Array(100_000).fill(byte))
     }
-    assert.equal(decodeFoundingMessage(new Uint8Array(100_000).fill(0x0b)), undefined)
+    assert.equal(decodeBootstrapMessage(new Uint8Array(100_000).fill(0x0b)), undefined)
   })
 })
 

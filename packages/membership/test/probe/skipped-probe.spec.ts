@@ -3,7 +3,7 @@ import { timing } from '../support/network.ts'
 import { member, SingleMachine, update } from '../support/single-machine.ts'
 
 const { probeIntervalMs } = timing
-const beatMs = probeIntervalMs / 4
+const heartbeatMs = probeIntervalMs / 4
 
 /** Returns a machine that has probed each other member often. */
 function settled(others: number, seed?: number): SingleMachine {
@@ -18,7 +18,7 @@ function beat(
   solo: SingleMachine,
   intervals: number,
   heard: readonly number[],
-  run = () => solo.runAnswering(beatMs),
+  run = () => solo.runAnswering(heartbeatMs),
 ): void {
   for (let i = 0; i < 4 * intervals; i++) {
     run()
@@ -72,7 +72,7 @@ describe('a member for which the host vouches', () => {
   it('is pinged in every turn once its datagrams are blocked, and the misses are counted', () => {
     const solo = settled(1)
     const answerOverLink = () => {
-      solo.run(beatMs)
+      solo.run(heartbeatMs)
       for (const { packet } of solo.streamed.splice(0)) {
         if (packet.message.type !== 'ping') continue
         solo.hearStream(1, { type: 'ack', sequence: packet.message.sequence, target: 'm1' })
@@ -87,7 +87,7 @@ describe('a member for which the host vouches', () => {
     const solo = settled(1)
     let version = 0
     beat(solo, 8, [1], () => {
-      solo.runAnswering(beatMs)
+      solo.runAnswering(heartbeatMs)
       solo.input({ type: 'metadata', metadata: Uint8Array.of(++version) })
     })
     assertNear(pingsTo(solo, 1).length, 8)

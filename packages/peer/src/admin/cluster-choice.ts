@@ -31,7 +31,7 @@ export interface KeepClusterOptions {
 export interface ClusterChoicePorts {
   readonly membership: Pick<ClusterView['membership'], 'members'>
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
-  readonly timing: Pick<Timing, 'beatMs'> & PeriodTiming
+  readonly timing: Pick<Timing, 'heartbeatMs'> & PeriodTiming
   readonly dispatch: (command: ClusterCommand) => void
 }
 
@@ -98,7 +98,7 @@ export class ClusterChoice {
     }
     // Set the timer first: a listener may abort the call or stop the peer during `dispatch`.
     if (isDone) this.#pending.resolve(id)
-    else this.#cancelTimer = clock.setTimer(now + timing.beatMs, () => this.#check(progress))
+    else this.#cancelTimer = clock.setTimer(now + timing.heartbeatMs, () => this.#check(progress))
     if (now < progress.repeatAt) return
     progress.repeatAt = now + safetyPeriodOf(timing)
     dispatch({ type: 'keep-cluster', cluster: id })

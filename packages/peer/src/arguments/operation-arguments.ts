@@ -8,9 +8,6 @@ export interface AbortOptions {
   readonly signal?: AbortSignal | undefined
 }
 
-/** Another name for `AbortOptions`. */
-export type Waiting = AbortOptions
-
 /** The options whose values `checkOptions` validates. It takes the `fields` that one call allows. */
 export interface OperationOptions extends AbortOptions {
   readonly ephemeral?: boolean | undefined

@@ -73,7 +73,7 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
       return
     case 'election-timeout':
       status.longTimeoutMs = notice.ms
-      return announcer.electionTimeout(notice, host.cluster.settings.timing.stickinessMs)
+      return announcer.electionTimeout(notice, host.cluster.settings.timing.electionTimeoutMs)
     case 'not-admitted':
       return onNotAdmitted(peer, notice)
     case 'storage':

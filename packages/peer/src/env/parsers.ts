@@ -61,7 +61,7 @@ export function parseNumbers(text: string): Record<string, number> {
   return Object.fromEntries(pairs.map((pair) => [pair?.[1], Number(pair?.[2])]))
 }
 
-const presets = ['local', 'fast', 'datacenter', 'lan', 'economy', 'wan'] as const
+const presets = ['local', 'datacenter', 'lan', 'economy', 'wan'] as const
 
 type TimingFlag = (typeof presets)[number] | Record<string, number>
 

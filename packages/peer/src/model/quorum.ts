@@ -27,8 +27,6 @@ export interface Quorum {
    * timeouts without one.
    */
   readonly isAvailable: boolean
-  /** The earlier name of `isAvailable`; it always has the same value. */
-  readonly isThere: boolean
   /** The voters according to this peer's log. Empty while it has no log. */
   readonly voters: readonly QuorumVoter[]
   /**

@@ -9,15 +9,7 @@ import type { GivenMetadata } from '../model/metadata.ts'
 import type { Logger } from '../reporting/logger.ts'
 
 /** Individual timing values, in milliseconds. Omitted values come from the preset `lan`. */
-export interface TimingOptions extends Partial<Timing> {
-  /** The interval between the leader's heartbeats. `beatMs` is another name for it. @default 50 */
-  readonly heartbeatMs?: number | undefined
-  /**
-   * The minimum election timeout: a voter that heard from its leader within this time refuses to
-   * elect another. `stickinessMs` is another name for it. @default 400
-   */
-  readonly electionTimeoutMs?: number | undefined
-}
+export type TimingOptions = { readonly [Field in keyof Timing]?: Timing[Field] | undefined }
 
 /** An HTTP server of Node's, or a function that closes something and may return a promise. */
 export type Closer = { close(callback?: (error?: Error) => void): unknown } | (() => unknown)
@@ -285,7 +277,7 @@ export interface PeerOptions {
    */
   readonly zookeeperLimits?: boolean | undefined
   /**
-   * A preset: `local` (or its alias `fast`) for one machine, `datacenter` for a fast failover in one
+   * A preset: `local` for one machine, `datacenter` for a fast failover in one
    * data centre, `lan` for one network, `economy` for small devices and crowded machines, `wan` for
    * several sites. An object overrides individual values of `lan`.
    *
@@ -295,15 +287,7 @@ export interface PeerOptions {
    * stops with ERR_QUORATE_SETTINGS.
    * @default 'lan'
    */
-  readonly timing?:
-    | 'local'
-    | 'fast'
-    | 'datacenter'
-    | 'lan'
-    | 'economy'
-    | 'wan'
-    | TimingOptions
-    | undefined
+  readonly timing?: 'local' | 'datacenter' | 'lan' | 'economy' | 'wan' | TimingOptions | undefined
   /**
    * Runs the peer in a worker thread, so that an application that blocks its event loop stays a
    * member, keeps its sessions and can lead. The API is the same, and local reads stay synchronous.

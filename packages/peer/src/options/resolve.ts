@@ -34,7 +34,6 @@ import { encodeMetadata } from '../model/metadata.ts'
 import type { Logger } from '../reporting/logger.ts'
 import { exactList, isExactList, resolveKubernetes } from './kubernetes.ts'
 import type { PeerOptions, ResolvedOptions, TimingOptions } from './peer-options.ts'
-import { isShownCopy } from './shown-timing.ts'
 import { resolveStopOnSignal } from './stop-on-signal.ts'
 
 /** Five voters tolerate the loss of two. */
@@ -342,7 +341,6 @@ function resolveLimitsPlan(options: PeerOptions): Pick<ResolvedOptions, 'limitsP
 
 const presets = new Map<unknown, Timing>([
   ['local', localTiming],
-  ['fast', localTiming],
   ['datacenter', datacenterTiming],
   ['lan', lanTiming],
   ['economy', economyTiming],
@@ -358,85 +356,45 @@ export function resolveTiming(
   return preset ?? resolveTimes(timing as TimingOptions, base)
 }
 
-/** The standard names of two times, each with the field of `Timing` that it sets. */
-const timingAliases = [
-  ['heartbeatMs', 'beatMs'],
-  ['electionTimeoutMs', 'stickinessMs'],
-] as const
-
-/** Replaces the aliases with their fields. `nameOf` returns the name that the caller used. */
-function withoutAliases(
-  timing: TimingOptions,
-  base: Timing,
-): {
-  times: Partial<Timing>
-  nameOf: (field: string) => string
-} {
-  const times: Record<string, unknown> = given(timing)
-  const names = new Map<string, string>()
-  const isCopy = isShownCopy(times, base)
-  for (const [alias, field] of timingAliases) {
-    if (isCopy) delete times[alias]
-    const value = times[alias]
-    if (value === undefined) continue
-    const other = times[field]
-    if (other !== undefined) {
-      requireMilliseconds(field, other)
-      requireMilliseconds(alias, value)
-      const rule = `left out or equal to timing.${field} (${other}), which is another name for it`
-      requireRule(`timing.${alias}`, value, value === other, rule)
-    }
-    times[field] = value
-    delete times[alias]
-    names.set(field, alias)
-  }
-  return { times, nameOf: (field) => names.get(field) ?? field }
-}
-
 /** Checks the constraints between timing values. Every preset satisfies them too. */
 export function resolveTimes(timing: TimingOptions, base = lanTiming): Timing {
-  const fields = [
-    ...timingAliases.map(([alias]) => alias),
-    ...Object.keys(lanTiming),
-    'safetyPeriodMs',
-  ]
+  const fields = [...Object.keys(lanTiming), 'safetyPeriodMs']
   requireFields(
     'timing',
     timing,
     fields,
     "'economy', 'datacenter', 'local', 'lan', 'wan' or an object",
   )
-  const { times, nameOf } = withoutAliases(timing, base)
-  const resolved: Timing = { ...base, ...times }
+  const resolved: Timing = { ...base, ...given(timing) }
   for (const [field, value] of Object.entries(resolved)) {
-    if (field !== 'driftBound') requireMilliseconds(nameOf(field), value)
+    if (field !== 'driftBound') requireMilliseconds(field, value)
   }
   const requireTime = (field: keyof Timing, holds: boolean, rule: string) =>
-    requireRule(`timing.${nameOf(field)}`, resolved[field], holds, rule)
+    requireRule(`timing.${field}`, resolved[field], holds, rule)
   const {
-    beatMs,
+    heartbeatMs,
     driftBound,
     leaseMs,
     probeIntervalMs,
     probeTimeoutMs,
     roundMs,
     sessionTimeoutMs,
-    stickinessMs,
+    electionTimeoutMs,
   } = resolved
   const isDrift = typeof driftBound === 'number' && driftBound >= 0 && driftBound <= 0.2
   requireTime('driftBound', isDrift, 'a number from 0 to 0.2')
-  const maxLeaseMs = Math.floor(longestLeaseMs(stickinessMs, driftBound))
-  const electionTimeout = `${nameOf('stickinessMs')} (${stickinessMs})`
+  const maxLeaseMs = Math.floor(longestLeaseMs(electionTimeoutMs, driftBound))
+  const electionTimeout = `electionTimeoutMs (${electionTimeoutMs})`
   requireTime(
     'leaseMs',
     leaseMs <= maxLeaseMs,
     `at most ${maxLeaseMs}, which is ${electionTimeout} · (1 − driftBound)² / (1 + driftBound)`,
   )
-  requireTime('beatMs', beatMs * 3 <= leaseMs, `at most a third of leaseMs (${leaseMs})`)
-  requireTime('roundMs', roundMs < stickinessMs, `less than ${electionTimeout}`)
+  requireTime('heartbeatMs', heartbeatMs * 3 <= leaseMs, `at most a third of leaseMs (${leaseMs})`)
+  requireTime('roundMs', roundMs < electionTimeoutMs, `less than ${electionTimeout}`)
   requireTime(
     'sessionTimeoutMs',
-    sessionTimeoutMs > 2 * stickinessMs,
+    sessionTimeoutMs > 2 * electionTimeoutMs,
     `more than twice ${electionTimeout}`,
   )
   requireTime(

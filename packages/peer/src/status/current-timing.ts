@@ -9,13 +9,13 @@ import type { ClusterView } from '../contract/view.ts'
 export function currentTiming(
   cluster: Partial<Pick<ClusterView, 'settings'>>,
   initial: Timing,
-): Pick<Timing, 'beatMs' | 'stickinessMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'> {
+): Pick<Timing, 'heartbeatMs' | 'electionTimeoutMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'> {
   return {
-    get beatMs() {
-      return (cluster.settings?.timing ?? initial).beatMs
+    get heartbeatMs() {
+      return (cluster.settings?.timing ?? initial).heartbeatMs
     },
-    get stickinessMs() {
-      return (cluster.settings?.timing ?? initial).stickinessMs
+    get electionTimeoutMs() {
+      return (cluster.settings?.timing ?? initial).electionTimeoutMs
     },
     get sessionTimeoutMs() {
       return cluster.settings?.maxSessionTimeoutMs ?? initial.sessionTimeoutMs

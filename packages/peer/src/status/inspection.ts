@@ -8,7 +8,6 @@ import type { Member } from '../model/copies.ts'
 import type { Leader } from '../model/events.ts'
 import { idsOf } from '../model/quorum.ts'
 import type { SessionStatus } from '../model/session.ts'
-import { showTiming } from '../options/shown-timing.ts'
 import type { PeerStatus } from './peer-status.ts'
 import { storeBytesOf } from './store-usage.ts'
 
@@ -45,15 +44,12 @@ export interface Inspection {
   readonly features: readonly string[]
   /** The timing and limits that this peer runs with. */
   readonly settings: {
-    /** `beatMs` and `stickinessMs` are the earlier names of `heartbeatMs` and `electionTimeoutMs`. */
-    readonly timing: Timing & { readonly heartbeatMs: number; readonly electionTimeoutMs: number }
+    readonly timing: Timing
     readonly limits: Limits
   }
   readonly quorum: {
     /** Whether writes can commit, as far as this peer knows. */
     readonly isAvailable: boolean
-    /** The earlier name of `isAvailable`; it always has the same value. */
-    readonly isThere: boolean
     /** The voters that are unreachable, cannot write, or make no progress. */
     readonly missing: readonly PeerId[]
     /** The voters whose disk is full or stalled. */
@@ -116,7 +112,7 @@ export function inspect(sources: InspectionSources): Inspection {
   const { host, status, session, clusterName } = sources
   const { hasDiskSpace, marks } = status
   const { membership, election, state, clusterId, watches, settings } = host.cluster
-  const { isAvailable, isThere, voters, missing } = status.quorum
+  const { isAvailable, voters, missing } = status.quorum
   const { lifelines } = host.cluster
   const coverage = lifelineCoverage(membership.members(), host.id, lifelines)
   return {
@@ -128,14 +124,13 @@ export function inspect(sources: InspectionSources): Inspection {
     role: election.role,
     isLeader: status.isLeader,
     leader: status.leader,
-    electionTimeoutMs: status.longTimeoutMs ?? settings.timing.stickinessMs,
+    electionTimeoutMs: status.longTimeoutMs ?? settings.timing.electionTimeoutMs,
     voters: idsOf(voters),
     votersWanted: state.configuration?.seats,
     features: [...settings.features],
-    settings: { timing: showTiming(settings.timing), limits: { ...settings.limits } },
+    settings: { timing: { ...settings.timing }, limits: { ...settings.limits } },
     quorum: {
       isAvailable,
-      isThere,
       missing: idsOf(missing),
       full: idsOf(voters.filter(({ isFull }) => isFull)),
     },

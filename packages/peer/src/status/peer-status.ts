@@ -43,7 +43,7 @@ export class PeerStatus {
   get quorum(): Quorum {
     const isAvailable = !this.hasEnded && this.#quorumWatch.isAvailable
     const { voters, missing } = votersOf(this.#host.cluster, this.nameOf)
-    return { isAvailable, isThere: isAvailable, voters, missing }
+    return { isAvailable, voters, missing }
   }
 
   get isLeader(): boolean {

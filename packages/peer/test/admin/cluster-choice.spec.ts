@@ -19,7 +19,7 @@ function setUp() {
   let now = 0
   const choice = new ClusterChoice({
     membership: { members: () => [...members.values()] },
-    timing: { beatMs: 100, sessionTimeoutMs: 1_000 },
+    timing: { heartbeatMs: 100, sessionTimeoutMs: 1_000 },
     dispatch: (command) => void dispatched.push(command),
     clock: {
       now: () => now,

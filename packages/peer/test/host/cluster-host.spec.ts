@@ -6,8 +6,8 @@ import { decodeFrame, encodeFrame, type Part } from '@quorate/cluster/internal/w
 import {
   decodeElectionMessage,
   type ElectionMessage,
+  encodeBootstrapRecord,
   encodeElectionMessage,
-  encodeFoundingRecord,
 } from '@quorate/election'
 import { lanTiming, type NetworkInput, type Ports, seededRandom } from '@quorate/kernel'
 import { decode, encode } from '@quorate/replicated-state'
@@ -97,7 +97,7 @@ class Bench {
     const initialVoters = { algorithm: 'bully', voters: 5, isDurable: true } as const
     const settings = encodeSettings({ timing: lanTiming, ...initialVoters })
     const proposal = { id: clusterId, voters, settings }
-    const founding = encodeFoundingRecord({ state: 'installed', proposal, abandoned: [] })
+    const founding = encodeBootstrapRecord({ state: 'installed', proposal, abandoned: [] })
     const nothing = () => {}
     return {
       id: 'a',

@@ -55,7 +55,7 @@ describe('requests', () => {
   it('an operation aborted without a leader names the missing voters', async () => {
     const [a, b, c] = ['a', 'b', 'c'].map((id) => ({ id, name: `worker-${id}`, isFull: false }))
     const voters = [a, b, c] as Quorum['voters']
-    const quorum = { isAvailable: false, isThere: false, voters, missing: voters.slice(1) }
+    const quorum = { isAvailable: false, voters, missing: voters.slice(1) }
     const { requests } = makeRequests({ lacking: quorum })
     const controller = new AbortController()
     const pending = requests.operate(operation, controller.signal)

@@ -137,24 +137,29 @@ const refused: [name: string, options: unknown, option: string, words: RegExp][]
     /to 671088640/,
   ],
   ['metadata as a string', { cluster: 'a', metadata: 'api' }, 'metadata', /a plain object/],
-  ['a negative time', { cluster: 'a', timing: { beatMs: -1 } }, 'timing.beatMs', /got -1/],
+  [
+    'a negative time',
+    { cluster: 'a', timing: { heartbeatMs: -1 } },
+    'timing.heartbeatMs',
+    /got -1/,
+  ],
   [
     'a lease that could overlap',
     { cluster: 'a', timing: { leaseMs: 390 } },
     'timing.leaseMs',
-    /at most 376.*stickinessMs \(400\).*got 390/,
+    /at most 376.*electionTimeoutMs \(400\).*got 390/,
   ],
   [
     'a slow heartbeat',
-    { cluster: 'a', timing: { beatMs: 200 } },
-    'timing.beatMs',
+    { cluster: 'a', timing: { heartbeatMs: 200 } },
+    'timing.heartbeatMs',
     /a third of leaseMs/,
   ],
   [
     'a round longer than the election timeout',
     { cluster: 'a', timing: { roundMs: 400 } },
     'timing.roundMs',
-    /less than stickinessMs \(400\), got 400/,
+    /less than electionTimeoutMs \(400\), got 400/,
   ],
   ['an invalid id in allow', { cluster: 'a', allow: ['orders-1'] }, 'allow[0]', /peer.id/],
   ['allow that is not a list', { cluster: 'a', allow: 'orders-1' }, 'allow', /a list of peer ids/],
@@ -264,7 +269,6 @@ describe('options', () => {
   it('has a valid preset for each kind of network', () => {
     for (const [timing, preset] of [
       ['local', localTiming],
-      ['fast', localTiming],
       ['datacenter', datacenterTiming],
       ['lan', lanTiming],
       ['wan', wanTiming],
@@ -289,15 +293,15 @@ describe('options', () => {
 
   it('treats undefined as omitted, also in limits and timing', () => {
     const limits = { valueBytes: undefined, transactionBytes: undefined, pathBytes: 100 }
-    const timing = { leaseMs: undefined, driftBound: undefined, beatMs: 20 }
+    const timing = { leaseMs: undefined, driftBound: undefined, heartbeatMs: 20 }
     const options = { cluster: 'a', priority: undefined, limits, timing }
     const resolved = resolveOptions(options as unknown as PeerOptions)
     assert.deepEqual(resolved.limits, { ...defaultLimits, pathBytes: 100 })
-    assert.deepEqual(resolved.timing, { ...lanTiming, beatMs: 20 })
+    assert.deepEqual(resolved.timing, { ...lanTiming, heartbeatMs: 20 })
   })
 
   it('overrides individual timing values and keeps the others', () => {
-    const { timing } = resolveOptions({ cluster: 'a', timing: { beatMs: 20 } })
-    assert.deepEqual(timing, { ...lanTiming, beatMs: 20 })
+    const { timing } = resolveOptions({ cluster: 'a', timing: { heartbeatMs: 20 } })
+    assert.deepEqual(timing, { ...lanTiming, heartbeatMs: 20 })
   })
 })

@@ -16,7 +16,6 @@ describe('options from environment variables', () => {
       { priority: '-1' },
       { limits: { valueBytes: '1024' } },
       { timing: { heartbeatMs: '20' } },
-      { timing: { heartbeatMs: 20, beatMs: '20' } },
       { timing: { driftBound: '0.1' } },
     ]) {
       assert.throws(
@@ -43,27 +42,18 @@ describe('options from environment variables', () => {
   })
 })
 
-describe('timing aliases', () => {
-  it('set the same times as the released names', () => {
-    const expected = { ...lanTiming, beatMs: 20, stickinessMs: 900 }
-    const aliases = { heartbeatMs: 20, electionTimeoutMs: 900 }
-    assert.deepEqual(resolve({ timing: aliases }).timing, expected)
-    assert.deepEqual(resolve({ timing: { ...expected, ...aliases } }).timing, expected)
-    assert.deepEqual(resolve({ timing: { ...expected, heartbeatMs: undefined } }).timing, expected)
+describe('timing values', () => {
+  it('replace those of the preset lan', () => {
+    const times = { heartbeatMs: 20, electionTimeoutMs: 900 }
+    assert.deepEqual(resolve({ timing: times }).timing, { ...lanTiming, ...times })
   })
 
-  it('reject two values for one time', () => {
-    assert.throws(
-      () => resolve({ timing: { heartbeatMs: 20, beatMs: 30 } }),
-      /timing\.heartbeatMs must be .* equal to timing\.beatMs \(30\), which is another name .* got 20/,
-    )
-    assert.throws(
-      () => resolve({ timing: { electionTimeoutMs: 500, stickinessMs: 600 } }),
-      /timing\.electionTimeoutMs must be .* equal to timing\.stickinessMs \(600\)/,
-    )
+  it('are refused under an unknown name, with the known ones', () => {
+    assert.throws(() => resolve({ timing: { beatMs: 20 } }), /beatMs.*heartbeatMs/)
+    assert.throws(() => resolve({ timing: 'fast' }), /'local'/)
   })
 
-  it('appear in errors under the name that the caller used', () => {
+  it('are named in errors', () => {
     assert.throws(() => resolve({ timing: { heartbeatMs: 200 } }), /timing\.heartbeatMs must be/)
     assert.throws(
       () => resolve({ timing: { electionTimeoutMs: 200 } }),

@@ -103,7 +103,7 @@ describe('readiness', () => {
     await Promise.resolve()
     assert.equal(isReady, false)
     setTolerance(true)
-    pass(lanTiming.beatMs)
+    pass(lanTiming.heartbeatMs)
     await waiting
     setTolerance(false)
     await readiness.wait(undefined)

@@ -6,7 +6,6 @@
 export {
   type AdminCommand,
   type AdminNotice,
-  areOfDisks,
   attainableVoters,
   Cluster,
   type ClusterCommand,

@@ -9,7 +9,7 @@ const { timing } = resolveOptions({ cluster: 'devices', ...options })
 
 describe('a cluster with `timing: { heartbeatMs: 100 }`', () => {
   it("has the other times of 'lan'", () => {
-    assert.deepEqual(timing, { ...lanTiming, beatMs: 100 })
+    assert.deepEqual(timing, { ...lanTiming, heartbeatMs: 100 })
   })
 
   it('keeps its data and its timing through a restart of all peers', async () => {
@@ -86,7 +86,7 @@ async function start(cluster: SimulatedCluster, members: readonly Member[]): Pro
 async function assertWorks(cluster: SimulatedCluster): Promise<void> {
   for (const { peer } of runsOf(cluster)) {
     await settled(cluster, peer.state.set('/written', Uint8Array.of(1)))
-    assert.equal(peer.inspect().settings.timing.beatMs, 100)
+    assert.equal(peer.inspect().settings.timing.heartbeatMs, 100)
   }
   assert.deepEqual(cluster.fatal, [])
 }

@@ -403,13 +403,16 @@ export class Client {
    */
   #retryTimeoutMs(): number {
     const { size = 0 } = this.#current?.operations.first ?? {}
-    const { beatMs } = this.#options.timing
+    const { heartbeatMs } = this.#options.timing
     const onceMs =
-      4 * beatMs * this.#options.route.retryFactor + Math.floor(size / operationBytesPerMs)
+      4 * heartbeatMs * this.#options.route.retryFactor + Math.floor(size / operationBytesPerMs)
     // While the log moves, the operations probably wait behind others. Only a few are cheap to send again.
     const isMoving = this.#appliedAt > this.#progressAt || this.#settledAt === this.#progressAt
     const isQueued = isMoving && this.#window.bytesInFlight > targetRetryBytes
-    return Math.max(onceMs * 2 ** Math.min(this.#stalls, 3), isQueued ? queuedBeats * beatMs : 0)
+    return Math.max(
+      onceMs * 2 ** Math.min(this.#stalls, 3),
+      isQueued ? queuedBeats * heartbeatMs : 0,
+    )
   }
 
   #refuse(id: number, reason: NotAppliedReason): void {

@@ -11,8 +11,8 @@ const earlyBeats = 3
 const maxReplacedHeartbeats = 3
 
 /** From how long after a keep-alive the next one leaves with a heartbeat. */
-export function earliestPauseMs(intervalMs: number, { beatMs }: Timing): number {
-  return Math.max(intervalMs - earlyBeats * beatMs, beatMs / 2)
+export function earliestPauseMs(intervalMs: number, { heartbeatMs }: Timing): number {
+  return Math.max(intervalMs - earlyBeats * heartbeatMs, heartbeatMs / 2)
 }
 
 /**
@@ -21,9 +21,11 @@ export function earliestPauseMs(intervalMs: number, { beatMs }: Timing): number 
  * with a longer safety period, their acknowledgements show when datagrams have to bridge a link.
  */
 export function quietPauseMs(intervalMs: number, timing: Timing): number | undefined {
-  const { beatMs, leaseMs, sessionTimeoutMs } = timing
+  const { heartbeatMs, leaseMs, sessionTimeoutMs } = timing
   if (safetyPeriodOf(timing) > sessionTimeoutMs) return undefined
-  const heartbeatMs = beatMs * Math.max(1, Math.floor(leaseMs / (2 * beatMs)))
-  const heartbeats = Math.ceil(earliestPauseMs(intervalMs, timing) / heartbeatMs)
-  return Math.ceil(Math.min(intervalMs, Math.min(heartbeats, maxReplacedHeartbeats) * heartbeatMs))
+  const idleIntervalMs = heartbeatMs * Math.max(1, Math.floor(leaseMs / (2 * heartbeatMs)))
+  const heartbeats = Math.ceil(earliestPauseMs(intervalMs, timing) / idleIntervalMs)
+  return Math.ceil(
+    Math.min(intervalMs, Math.min(heartbeats, maxReplacedHeartbeats) * idleIntervalMs),
+  )
 }

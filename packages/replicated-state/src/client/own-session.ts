@@ -364,10 +364,10 @@ export class OwnSession {
 
   /** The interval after which the same message is sent again. */
   #pauseMs(): number {
-    const { beatMs } = this.#options.timing
+    const { heartbeatMs } = this.#options.timing
     const isUrgent = this.#phase !== 'open' || this.#isSuspended
     const usualMs = Math.min(this.#intervalMs(), this.#quietMs ?? Number.POSITIVE_INFINITY)
-    return isUrgent ? Math.min(4 * beatMs * this.#options.route.retryFactor, usualMs) : usualMs
+    return isUrgent ? Math.min(4 * heartbeatMs * this.#options.route.retryFactor, usualMs) : usualMs
   }
 
   #intervalMs(): number {

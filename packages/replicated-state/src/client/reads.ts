@@ -160,7 +160,7 @@ export class Reads {
   }
 
   #retryTimeoutMs(): number {
-    return 4 * this.#options.timing.beatMs * this.#options.route.retryFactor
+    return 4 * this.#options.timing.heartbeatMs * this.#options.route.retryFactor
   }
 }
 

@@ -68,7 +68,7 @@ export class VoterCountRequests {
     if (!route.isReachable) return
     if (route.generation !== this.#generation) this.#requests.hurry()
     this.#generation = route.generation
-    const request = this.#requests.takeDue(now, 4 * timing.beatMs)[0]?.[1]
+    const request = this.#requests.takeDue(now, 4 * timing.heartbeatMs)[0]?.[1]
     if (request) route.send({ type: 'set-seats', seats: request.seats, above: this.#known })
   }
 

@@ -71,7 +71,7 @@ export class KeyExpiry {
     const isLeftOver = expiresAt < this.#last.time
     if (isLeftOver) return this.#begunAt
     const passesAt = this.#begunAt + (expiresAt + 1 - this.#begunTime)
-    return Math.max(passesAt, this.#last.at + this.#timing.beatMs)
+    return Math.max(passesAt, this.#last.at + this.#timing.heartbeatMs)
   }
 
   #time(now: Instant): LogTime {

@@ -42,7 +42,7 @@ export class LearnerFeed {
     const { learners, store, timing, publication } = this.#options
     // A joining peer subscribes only now, so it would miss the entry that opens its session.
     if (progress.feed === 'first-stream' && store.replica.sessions.of(peer) === undefined) {
-      progress.streamedUntil = now + joiningBeats * timing.beatMs
+      progress.streamedUntil = now + joiningBeats * timing.heartbeatMs
     }
     progress.feed = 'stream'
     if (!learners.isListening(peer) || now < progress.streamedUntil || publication.isPaused) return
@@ -99,12 +99,13 @@ export class LearnerFeed {
 
   /** Falls back to the stream for a while, because published entries did not arrive. */
   failed(progress: Progress, now: Instant): void {
-    if (progress.feed === 'pubsub') progress.streamedUntil = now + 20 * this.#options.timing.beatMs
+    if (progress.feed === 'pubsub')
+      progress.streamedUntil = now + 20 * this.#options.timing.heartbeatMs
   }
 
   /** Probes are most of what a learner costs the leader. */
   get #probeIntervalMs(): number {
     const { timing, learners } = this.#options
-    return 2 * timing.beatMs * retryFactorOf(learners.listeners)
+    return 2 * timing.heartbeatMs * retryFactorOf(learners.listeners)
   }
 }

@@ -51,7 +51,7 @@ export class Publication {
 
   pause(now: Instant): void {
     this.#pausedAfter ??= this.#upTo
-    this.#pausedUntil = now + pausedBeats * this.#options.timing.beatMs
+    this.#pausedUntil = now + pausedBeats * this.#options.timing.heartbeatMs
   }
 
   /**

@@ -62,7 +62,7 @@ export class Publisher {
     const progress = this.#progress.get(peer)
     if (progress === undefined || progress.retainsSnapshot || !links.has(peer)) return false
     const isAsked = progress.phase.name === 'asking'
-    const isSilent = isAsked && now >= (progress.waitingSince ?? now) + timing.beatMs
+    const isSilent = isAsked && now >= (progress.waitingSince ?? now) + timing.heartbeatMs
     const isVoter = store.log.configuration?.voters.includes(peer) === true
     return isVoter && !isSilent && progress.listeners >= minShareReached * learners.listeners
   }

@@ -24,7 +24,7 @@ export class LearnerRegistration {
   readonly #options: LearnerRegistrationOptions
   #askedAt: Instant | undefined
   /** The heartbeat interval at the last request, by which the voters time the registration out. */
-  #askedBeatMs = Number.POSITIVE_INFINITY
+  #askedHeartbeatMs = Number.POSITIVE_INFINITY
   #leaderlessSince: Instant | undefined
 
   constructor(options: LearnerRegistrationOptions) {
@@ -42,7 +42,7 @@ export class LearnerRegistration {
     if (links.size === 0 || now === this.#askedAt) return
     if (now + earlyMs < (this.#dueAt(isLearner) ?? Number.POSITIVE_INFINITY)) return
     this.#askedAt = now
-    this.#askedBeatMs = this.#options.timing.beatMs
+    this.#askedHeartbeatMs = this.#options.timing.heartbeatMs
     for (const peer of links) this.#ask(peer)
   }
 
@@ -59,11 +59,11 @@ export class LearnerRegistration {
     if (this.isDeferred) return undefined
     const { timing, route } = this.#options
     const beats = route.isLeaderKnown ? 20 : 5 * route.retryFactor
-    const againMs = beats * Math.min(timing.beatMs, this.#askedBeatMs)
+    const againMs = beats * Math.min(timing.heartbeatMs, this.#askedHeartbeatMs)
     const againAt = this.#askedAt === undefined ? Number.NEGATIVE_INFINITY : this.#askedAt + againMs
     if (isLearner) return againAt
     if (this.#leaderlessSince === undefined) return undefined
-    return Math.max(againAt, this.#leaderlessSince + 2 * timing.stickinessMs)
+    return Math.max(againAt, this.#leaderlessSince + 2 * timing.electionTimeoutMs)
   }
 
   #ask(peer: PeerId): void {

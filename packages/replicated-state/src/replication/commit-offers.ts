@@ -126,7 +126,7 @@ export class CommitOffers {
     this.#seenCommit = commitIndex
     if (this.#open.size === 0) return
     if (this.#recallAt !== undefined && now >= this.#recallAt) this.#recall()
-    this.#recallAt ??= now + timing.beatMs
+    this.#recallAt ??= now + timing.heartbeatMs
   }
 
   deadline(): Instant | undefined {

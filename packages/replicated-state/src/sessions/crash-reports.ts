@@ -79,7 +79,7 @@ export class CrashEvidence {
   }
 
   #pauseMs(): number {
-    return 2 * this.#timing.beatMs
+    return 2 * this.#timing.heartbeatMs
   }
 }
 
@@ -100,7 +100,7 @@ export class CrashReports {
   readonly #reports = new Map<PeerId, Map<PeerId, Report>>()
 
   constructor(timing: Timing) {
-    this.#countedMs = 10 * timing.beatMs
+    this.#countedMs = 10 * timing.heartbeatMs
   }
 
   /** The number of peers that are reported as crashed. */

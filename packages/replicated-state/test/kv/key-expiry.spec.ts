@@ -250,7 +250,7 @@ describe('a leader and log time', () => {
     pass(bench, 118)
     const { index } = bench.state.log.last
     assert.equal(marks(bench, 'keys-expired'), 1)
-    pass(bench, timing.beatMs)
+    pass(bench, timing.heartbeatMs)
     assert.equal(marks(bench, 'keys-expired'), 2)
     assert.equal(bench.state.log.last.index, index + 1)
     assert.equal(bench.state.tree.nextExpiry, undefined)

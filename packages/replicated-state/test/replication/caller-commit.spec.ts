@@ -85,7 +85,10 @@ describe('a follower with a commit offer', () => {
     const bench = follower()
     const id = sent(bench.step({ type: 'read', id: 1 }), 'read-request')[0]?.message.id as number
     bench.receive<'read-reply'>('a', { type: 'read-reply', id, index: 3, isOffered: true })
-    assert.equal(sent(bench.step({ type: 'tick' }, 4 * timing.beatMs), 'read-request').length, 1)
+    assert.equal(
+      sent(bench.step({ type: 'tick' }, 4 * timing.heartbeatMs), 'read-request').length,
+      1,
+    )
     assert.ok(!bench.all.some(({ type }) => type === 'readable'))
   })
 })
@@ -150,7 +153,10 @@ describe('the commit offers of a leader', () => {
   it('are recalled after a heartbeat without a commit, which releases the reads', () => {
     const leader = leaderAfter(1)
     read(leader, 'b', {})
-    assert.equal(sent(leader.step({ type: 'tick' }, timing.beatMs), 'offer-recall')[0]?.to, 'c')
+    assert.equal(
+      sent(leader.step({ type: 'tick' }, timing.heartbeatMs), 'offer-recall')[0]?.to,
+      'c',
+    )
     const returned = { type: 'offer-returned', bootNonce, index: 4, commit: 3 } as const
     const effects = leader.receive<'offer-returned'>('c', returned)
     assert.equal(sent(effects, 'read-reply')[0]?.message.index, 3)

@@ -80,7 +80,7 @@ describe('a follower that rejects entries that it has acknowledged', () => {
     const a = leading()
     open(a, 'z')
     assert.deepEqual(appendsToB(reject(a, 4, 3)), [])
-    assert.deepEqual(appendsToB(a.step({ type: 'tick' }, 3 * timing.beatMs)), [[5, 0]])
+    assert.deepEqual(appendsToB(a.step({ type: 'tick' }, 3 * timing.heartbeatMs)), [[5, 0]])
     assert.deepEqual(appendsToB(reject(a, 5, 3)), [[4, 1]])
     assert.deepEqual(appendsToB(reject(a, 4, 3)), [[3, 2]])
   })
@@ -125,7 +125,7 @@ describe('the progress of a follower that gets a snapshot', () => {
     const { lastTerm, lastIndex, total } = first.message
     /** Answers a probe, and returns whether the leader saw progress. */
     const advances = (offset: number) => {
-      a.step({ type: 'tick' }, 3 * timing.beatMs)
+      a.step({ type: 'tick' }, 3 * timing.heartbeatMs)
       const before = a.state.leading?.advancesOf('c')
       a.receive<'snapshot-ack'>('c', { type: 'snapshot-ack', lastTerm, lastIndex, offset })
       return a.state.leading?.advancesOf('c') !== before

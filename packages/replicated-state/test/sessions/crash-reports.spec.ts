@@ -24,10 +24,10 @@ describe('CrashEvidence', () => {
     const evidence = new CrashEvidence(route, outbox, lanTiming)
     const sessions = new CountingSessions()
     for (let i = 0; i < 100; i++) evidence.onCrashed(`p${i}`, 1)
-    for (let now = 0; now < 2 * lanTiming.beatMs; now++) evidence.flush(now, sessions)
+    for (let now = 0; now < 2 * lanTiming.heartbeatMs; now++) evidence.flush(now, sessions)
     assert.equal(sessions.asked, 100)
     assert.equal(evidence.deadline(), undefined)
-    evidence.flush(2 * lanTiming.beatMs, sessions)
+    evidence.flush(2 * lanTiming.heartbeatMs, sessions)
     assert.equal(sessions.asked, 200, 'a session may reach the local replica late')
   })
 
@@ -66,7 +66,7 @@ describe('CrashReports', () => {
   it('of peers that never come back are not kept for the leader’s whole term', () => {
     const reports = new CrashReports(lanTiming)
     for (let i = 0; i < 1_000; i++) {
-      const at = i * 20 * lanTiming.beatMs
+      const at = i * 20 * lanTiming.heartbeatMs
       for (const voter of ['a', 'b']) reports.onReport(voter, `p${i}`, { bootCounter: 1, at })
     }
     assert.equal(reports.size, 1)

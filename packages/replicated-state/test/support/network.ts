@@ -303,7 +303,7 @@ export class MiniNetwork extends TestNetwork<Node> {
         })
       }
     }
-    this.after(timing.beatMs, () => this.#beat())
+    this.after(timing.heartbeatMs, () => this.#beat())
   }
 
   #receive(from: Node, to: Node, bytes: Uint8Array): void {

@@ -16,18 +16,18 @@ export function drawChange(world: World, plan: Plan): SettingsChange {
     return { feature: 'reconfigure', timing: world.pick(presetsWithin(timing)) }
   }
   const sessionTimeoutMs = safetyPeriodOf(timing) * world.pick([0.25, 0.5, 1])
-  const stickinessMs = Math.min(
-    timing.stickinessMs * world.pick([0.3, 1, 3]),
+  const electionTimeoutMs = Math.min(
+    timing.electionTimeoutMs * world.pick([0.3, 1, 3]),
     sessionTimeoutMs / 2.1,
   )
-  const leaseMs = Math.floor(longestLeaseMs(stickinessMs, timing.driftBound))
+  const leaseMs = Math.floor(longestLeaseMs(electionTimeoutMs, timing.driftBound))
   const transactionSteps = world.pick([64, 128])
   // Half of the changes lower the limit of a small store, which is then above its limit.
   const isLowered = transactionSteps === 64 && plan.storeBytes < defaultLimits.storeBytes
   const storeBytes = isLowered ? Math.floor(plan.storeBytes / 2) : plan.storeBytes
   return {
     feature: 'reconfigure',
-    timing: { ...timing, sessionTimeoutMs, stickinessMs, leaseMs, beatMs: leaseMs / 7 },
+    timing: { ...timing, sessionTimeoutMs, electionTimeoutMs, leaseMs, heartbeatMs: leaseMs / 7 },
     limits: { ...defaultLimits, storeBytes, transactionSteps },
   }
 }

@@ -13,7 +13,7 @@ export const measures = [
   {
     name: 'a leader asks for more time after a lost lease',
     file: 'election/src/election.ts',
-    find: 'this.#lostLeases.stickinessMs(this.#now) ?? 0',
+    find: 'this.#lostLeases.electionTimeoutMs(this.#now) ?? 0',
     replace: '0',
     scenario: leaderKeepsStalling,
   },
@@ -133,7 +133,7 @@ export const measures = [
     name: 'a registration outlasts an outage',
     file: 'replicated-state/src/learners/learners.ts',
     find: 'now + registrationMs(this.#timing)',
-    replace: 'now + 60 * this.#timing.beatMs',
+    replace: 'now + 60 * this.#timing.heartbeatMs',
     scenario: outages.shortOutageOfFifteen,
   },
   {

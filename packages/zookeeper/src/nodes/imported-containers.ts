@@ -4,7 +4,7 @@
  * which replicas of every release apply alike. Ending that container is therefore left to the gateways.
  */
 import type { Instant } from '@quorate/kernel'
-import { type NodeRecord, type Operation, ttlMsAtMost } from '@quorate/replicated-state'
+import { maxTtlMs, type NodeRecord, type Operation } from '@quorate/replicated-state'
 import type { GatewayContext } from '../connections/context.ts'
 import { containerScanEveryMs, recordsPerScanStep, sweepEveryMs } from '../limits.ts'
 
@@ -55,7 +55,7 @@ export class ImportedContainers {
   #deleteIfIdle({ path, childrenChanged }: NodeRecord): boolean {
     const { tree } = this.#context.replica
     const key = tree.get(path)
-    if (key?.ttlMs !== ttlMsAtMost || tree.hasChildren(path)) return false
+    if (key?.ttlMs !== maxTtlMs || tree.hasChildren(path)) return false
     this.#empty.set(path, childrenChanged)
     if (this.#emptyBefore.get(path) !== childrenChanged) return false
     // If it is refused, a client has used the container, or another gateway has deleted it.

@@ -12,7 +12,7 @@ import type { FastifyBaseLogger } from 'fastify'
 import { createPeer, type PeerOptions } from 'quorate'
 import { lock } from 'quorate/recipes'
 
-const beatMs = 2
+const heartbeatMs = 2
 /** The number of local reads between two readings of the clock. */
 const readsAtOnce = 1_000
 
@@ -208,7 +208,7 @@ function beat(): void {
       // Writes that fail while there is no leader are not part of the measurement.
       () => {},
     )
-  }, beatMs)
+  }, heartbeatMs)
 }
 
 function rest(): void {

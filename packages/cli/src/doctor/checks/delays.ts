@@ -15,8 +15,8 @@ export function checkSyncs({ peers, timing }: Examination): Finding[] {
 }
 
 export function checkStalls({ peers, answered, timing }: Examination): Finding[] {
-  const repeatedMs = Math.max(250, timing.stickinessMs / 2)
-  const singleMs = Math.max(750, timing.stickinessMs)
+  const repeatedMs = Math.max(250, timing.electionTimeoutMs / 2)
+  const singleMs = Math.max(750, timing.electionTimeoutMs)
   const overloaded = answered.find(({ report }) => report.overloadTimeoutMs !== undefined)
   const leaseMs = leaseMsAt(timing, overloaded?.report.overloadTimeoutMs)
   const problems = answered.flatMap(({ peer, report }) => {
@@ -34,7 +34,7 @@ export function checkStalls({ peers, answered, timing }: Examination): Finding[]
 
 function grownTimeout({ peer, report }: Examined, timing: Timing): Finding[] {
   if (report?.overloadTimeoutMs === undefined) return []
-  const problem = `overload has cost a leader its lease, so ${peer.name} has raised the election timeout from ${timing.stickinessMs} to ${report.overloadTimeoutMs} ms; a leader that hangs is replaced that much later`
+  const problem = `overload has cost a leader its lease, so ${peer.name} has raised the election timeout from ${timing.electionTimeoutMs} to ${report.overloadTimeoutMs} ms; a leader that hangs is replaced that much later`
   return [
     { peers: [peer], problem, remedy: 'give the peers more CPU, or use a slower timing preset' },
   ]
@@ -47,7 +47,7 @@ function blockedMainThread({ peer, tags: { mainBlockedSeconds } }: Examined): Fi
 }
 
 function slowSyncs({ peer, report, tags }: Examined, timing: Timing): Finding[] {
-  const slowMs = Math.max(100, timing.stickinessMs / 4)
+  const slowMs = Math.max(100, timing.electionTimeoutMs / 4)
   const typicalMs = report === undefined ? tags.slowSyncMs : typicalSyncMs(report.syncsMs)
   if (typicalMs !== undefined && typicalMs >= slowMs) {
     const problem = `writes to the disk of ${peer.name} take about ${typicalMs} ms, and commits and elections wait for them`

@@ -85,7 +85,7 @@ export class EpochFence {
     this.#deadline = undefined
     if (election.role !== 'leader') return
     if (now >= this.#renewAt) {
-      this.#renewAt = now + parts.timing.beatMs
+      this.#renewAt = now + parts.timing.heartbeatMs
       if (now < this.#validUntil) this.confirm(now + listing.permitMs)
     }
     this.#pollIfDropped(now)

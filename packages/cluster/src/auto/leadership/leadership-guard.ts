@@ -130,7 +130,7 @@ export class LeadershipGuard {
 
   dueAt(now: Instant): Instant | undefined {
     const staleAt = this.#needsPermit ? this.permit.staleAt : undefined
-    const servesAt = this.servedAt + this.#replica.parts.timing.beatMs
+    const servesAt = this.servedAt + this.#replica.parts.timing.heartbeatMs
     return earliest(servesAt, staleAt, this.#fence.dueAt(now))
   }
 
@@ -183,7 +183,7 @@ export class LeadershipGuard {
 
   work(now: Instant): void {
     const { timing, election, context } = this.#replica.parts
-    if (now >= this.servedAt + timing.beatMs) this.onSession(now)
+    if (now >= this.servedAt + timing.heartbeatMs) this.onSession(now)
     if (this.#needsPermit) this.permit.work(now)
     if (now < this.#fence.validUntil) this.#fence.confirm(this.#unreplacedUntil)
     this.#fence.work(now)

@@ -141,8 +141,8 @@ export declare namespace Tags {
     function decode(buf: Uint8Array, opts?: DecodeOptions<Tags>): Tags;
 }
 export interface Settings {
-    beatMs: number;
-    stickinessMs: number;
+    heartbeatMs: number;
+    electionTimeoutMs: number;
     leaseMs: number;
     driftBound: number;
     roundMs: number;

@@ -1057,13 +1057,13 @@ export var Settings;
                 if (opts.lengthDelimited !== false) {
                     w.fork();
                 }
-                if ((obj.beatMs != null && obj.beatMs !== 0)) {
+                if ((obj.heartbeatMs != null && obj.heartbeatMs !== 0)) {
                     w.uint32(9);
-                    w.double(obj.beatMs);
+                    w.double(obj.heartbeatMs);
                 }
-                if ((obj.stickinessMs != null && obj.stickinessMs !== 0)) {
+                if ((obj.electionTimeoutMs != null && obj.electionTimeoutMs !== 0)) {
                     w.uint32(17);
-                    w.double(obj.stickinessMs);
+                    w.double(obj.electionTimeoutMs);
                 }
                 if ((obj.leaseMs != null && obj.leaseMs !== 0)) {
                     w.uint32(25);
@@ -1158,8 +1158,8 @@ export var Settings;
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
-                    beatMs: 0,
-                    stickinessMs: 0,
+                    heartbeatMs: 0,
+                    electionTimeoutMs: 0,
                     leaseMs: 0,
                     driftBound: 0,
                     roundMs: 0,
@@ -1187,11 +1187,11 @@ export var Settings;
                     const tag = reader.uint32();
                     switch (tag >>> 3) {
                         case 1: {
-                            obj.beatMs = reader.double();
+                            obj.heartbeatMs = reader.double();
                             break;
                         }
                         case 2: {
-                            obj.stickinessMs = reader.double();
+                            obj.electionTimeoutMs = reader.double();
                             break;
                         }
                         case 3: {

@@ -74,7 +74,7 @@ export declare namespace Prepared {
 export interface Beat {
     term: number;
     round: number;
-    stickinessMs?: number;
+    electionTimeoutMs?: number;
     stallMs?: number;
 }
 export declare namespace Beat {

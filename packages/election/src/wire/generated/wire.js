@@ -488,9 +488,9 @@ export var Beat;
                     w.uint32(16);
                     w.uint64Number(obj.round);
                 }
-                if (obj.stickinessMs != null) {
+                if (obj.electionTimeoutMs != null) {
                     w.uint32(25);
-                    w.double(obj.stickinessMs);
+                    w.double(obj.electionTimeoutMs);
                 }
                 if (obj.stallMs != null) {
                     w.uint32(33);
@@ -517,7 +517,7 @@ export var Beat;
                             break;
                         }
                         case 3: {
-                            obj.stickinessMs = reader.double();
+                            obj.electionTimeoutMs = reader.double();
                             break;
                         }
                         case 4: {

@@ -325,8 +325,8 @@ class WorkerHost implements PeerHost {
       until: () => this.leaseUntil,
       // The worker may still renew the lease until then, and no other peer can have been elected.
       get graceMs() {
-        const { stickinessMs, leaseMs, driftBound } = receiver.cluster.settings.timing
-        return longestLeaseMs(stickinessMs, driftBound) - leaseMs
+        const { electionTimeoutMs, leaseMs, driftBound } = receiver.cluster.settings.timing
+        return longestLeaseMs(electionTimeoutMs, driftBound) - leaseMs
       },
       passed: () => receiver.endLeadership(),
     }

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict'
 import { isDeepStrictEqual } from 'node:util'
 import { type ClusterCommand, type ClusterNotice, type Holding, Host } from '@quorate/cluster'
 import { encodeSettings } from '@quorate/cluster/internal/settings/settings.ts'
-import { encodeFoundingRecord } from '@quorate/election'
+import { encodeBootstrapRecord } from '@quorate/election'
 import { lanTiming, type Ports, seededRandom, suspensionMs } from '@quorate/kernel'
 import type { KeyValue } from '@quorate/replicated-state'
 import type { HostNotice, PeerHost } from '../../../src/contract/peer-host.ts'
@@ -223,7 +223,7 @@ export class Pair {
     const initialVoters = { algorithm: 'bully', voters: 1, isDurable: false } as const
     const settings = encodeSettings({ timing: lanTiming, ...initialVoters })
     const proposal = { id: clusterId, voters: ['a'], settings }
-    const founding = encodeFoundingRecord({ state: 'installed', proposal, abandoned: [] })
+    const founding = encodeBootstrapRecord({ state: 'installed', proposal, abandoned: [] })
     const nothing = () => {}
     return {
       id: 'a',

@@ -13,7 +13,7 @@ const backoffTimeouts = 10 * 256
 
 export function backoffBoundMs(timing: Timing): number {
   // A backoff may have begun before a reconfiguration shortened the times.
-  const timeoutMs = Math.max(timing.stickinessMs, lanTiming.stickinessMs)
+  const timeoutMs = Math.max(timing.electionTimeoutMs, lanTiming.electionTimeoutMs)
   return backoffPeriods * safetyPeriodOf(timing) + backoffTimeouts * timeoutMs
 }
 

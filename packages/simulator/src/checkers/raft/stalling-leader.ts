@@ -16,7 +16,10 @@ export function awaitExpiredBaseline(simulation: Simulation): void {
   if (run === undefined) return
   const { election, settings } = run.host.cluster
   const hasExpired = () => election.workBaseline.ms(run.process.clock.now()) === 0
-  if (hasExpired() || simulation.until(hasExpired, baselineTimeouts * settings.timing.stickinessMs))
+  if (
+    hasExpired() ||
+    simulation.until(hasExpired, baselineTimeouts * settings.timing.electionTimeoutMs)
+  )
     return
   simulation.report('V4', 'a leader that does not stall keeps its baseline')
 }
@@ -31,23 +34,30 @@ export function checkStallingLeader(simulation: Simulation, timeouts = 3): void 
   if (sick?.run === undefined || simulation.broken !== undefined || !hasEqual(simulation, sick))
     return
   const { process, host } = sick.run
-  const { stickinessMs, sessionTimeoutMs } = host.cluster.settings.timing
+  const { electionTimeoutMs, sessionTimeoutMs } = host.cluster.settings.timing
   // A quarter of a very short session would be a harmless pause, which the usual lease survives.
-  const longestMs = Math.min(timeouts * stickinessMs, Math.max(sessionTimeoutMs / 4, stickinessMs))
+  const longestMs = Math.min(
+    timeouts * electionTimeoutMs,
+    Math.max(sessionTimeoutMs / 4, electionTimeoutMs),
+  )
   const stall = (ms: number): void => {
     process.pause()
     world.runUntil(world.now + ms)
     process.resume()
-    world.runUntil(world.now + world.between(0.5, 0.8) * stickinessMs)
+    world.runUntil(world.now + world.between(0.5, 0.8) * electionTimeoutMs)
   }
   const keepStalling = (onStall: () => boolean): void => {
-    const until = world.now + boundTimeouts * stickinessMs
+    const until = world.now + boundTimeouts * electionTimeoutMs
     while (world.now < until && !world.isStopped && !onStall()) stall(longestMs)
   }
   const isReplaced = (): boolean => (simulation.leader() ?? sick) !== sick
   simulation.count('stalling-leaders')
   simulation.trace.note('world', 'stalls', () => sick.name)
-  for (let ms = stickinessMs / 2; ms < longestMs; ms += stickinessMs / (ms < stickinessMs ? 30 : 3))
+  for (
+    let ms = electionTimeoutMs / 2;
+    ms < longestMs;
+    ms += electionTimeoutMs / (ms < electionTimeoutMs ? 30 : 3)
+  )
     stall(ms)
   keepStalling(isReplaced)
   if (!isReplaced()) return simulation.report('V4', `${sick.name} keeps stalling, and still leads`)

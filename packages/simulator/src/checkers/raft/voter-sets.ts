@@ -30,7 +30,7 @@ interface Placed {
 interface LongHeartbeat {
   /** In true time. */
   readonly sentAt: number
-  readonly stickinessMs: number
+  readonly electionTimeoutMs: number
 }
 
 export class VoterSets implements Observer {
@@ -55,9 +55,9 @@ export class VoterSets implements Observer {
     const { world, plan } = this.#simulation
     for (const { component, message: bytes } of readParts(frame)) {
       const message = component === electionComponent ? decodeElectionMessage(bytes) : undefined
-      const stickinessMs = message?.type === 'beat' ? (message.stickinessMs ?? 0) : 0
-      if (stickinessMs <= plan.timing.stickinessMs) continue
-      const heartbeat = { sentAt: world.now, stickinessMs }
+      const electionTimeoutMs = message?.type === 'beat' ? (message.electionTimeoutMs ?? 0) : 0
+      if (electionTimeoutMs <= plan.timing.electionTimeoutMs) continue
+      const heartbeat = { sentAt: world.now, electionTimeoutMs }
       this.#longHeartbeats.set(run, [...this.#runningHeartbeats(run), heartbeat])
     }
   }
@@ -122,7 +122,7 @@ export class VoterSets implements Observer {
   #runningHeartbeats(run: ProcessRun): readonly LongHeartbeat[] {
     const { now } = this.#simulation.world
     const sent = this.#longHeartbeats.get(run) ?? []
-    return sent.filter(({ sentAt, stickinessMs }) => now < sentAt + stickinessMs)
+    return sent.filter(({ sentAt, electionTimeoutMs }) => now < sentAt + electionTimeoutMs)
   }
 
   /** `sets`: the last committed voter set, and the latest one if that is another. */
@@ -141,7 +141,7 @@ export class VoterSets implements Observer {
     // A lease needs recent acknowledgements by a majority, and rules out a later leader.
     // An earlier acknowledgement counts only if this leader's heartbeat asked for that long a promise.
     const longSentAt = this.#runningHeartbeats(run).map(({ sentAt }) => sentAt)
-    const since = Math.min(world.now - plan.timing.stickinessMs, ...longSentAt)
+    const since = Math.min(world.now - plan.timing.electionTimeoutMs, ...longSentAt)
     const isRecent = hasMajority(sets.at(-1) ?? [], since)
     if (!isRecent || this.#ledTerms.get(clusterId) !== election.term) report('without its lease')
   }

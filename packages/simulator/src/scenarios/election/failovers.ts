@@ -33,7 +33,7 @@ export const crashAndPause: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 5 })
     const { leader: first } = script.bootstrap()
-    const { stickinessMs, beatMs } = script.simulation.plan.timing
+    const { electionTimeoutMs, heartbeatMs } = script.simulation.plan.timing
     script.crash(first)
     const crashMs = script.until('another peer leads', () => script.leader() !== undefined, 2_000)
     script.check(
@@ -43,9 +43,9 @@ export const crashAndPause: Scenario = {
     const second = script.settle()
     script.pause(second)
     const pauseMs = script.failover(second, 2_000)
-    const longest = stickinessMs * 1.5
+    const longest = electionTimeoutMs * 1.5
     script.check(
-      pauseMs > stickinessMs - 2 * beatMs,
+      pauseMs > electionTimeoutMs - 2 * heartbeatMs,
       `failover waits for the timeout; it took ${pauseMs.toFixed(0)} ms`,
     )
     script.check(
@@ -68,11 +68,11 @@ export const gatewayRefuses: Scenario = {
   run: (begin) => {
     const script = begin({ isForwarded: true })
     const { leader } = script.bootstrap()
-    const { stickinessMs, beatMs } = script.simulation.plan.timing
+    const { electionTimeoutMs, heartbeatMs } = script.simulation.plan.timing
     script.shutGateway(leader)
     const tookMs = script.failover(leader, 2_000)
     script.check(
-      tookMs > stickinessMs - 2 * beatMs,
+      tookMs > electionTimeoutMs - 2 * heartbeatMs,
       `failover waits for the timeout; it took ${tookMs.toFixed(0)} ms`,
     )
     script.conclude()

@@ -29,7 +29,7 @@ function expected(begin: Begin, setting: Setting = {}): Cluster {
   const script = begin({ timing: datacenterTiming, ...setting })
   script.startMany(script.simulation.plan.expect, { hasBootstrap: true })
   const leader = script.settle(60_000)
-  script.run(2 * script.simulation.plan.timing.beatMs)
+  script.run(2 * script.simulation.plan.timing.heartbeatMs)
   return { script, leader, others: script.peers.filter((peer) => peer !== leader) }
 }
 

@@ -54,11 +54,11 @@ export const silentAmongMany: Scenario = {
   run: (begin) => {
     const script = begin({ expect: 5 })
     const { leader, others } = script.bootstrap()
-    const { beatMs, probeIntervalMs } = script.simulation.plan.timing
+    const { heartbeatMs, probeIntervalMs } = script.simulation.plan.timing
     for (const silent of others) {
       const status = () => script.of(leader).membership.get(silent.id)?.status
       script.pause(silent)
-      script.until('it is suspect', () => status() === 'suspect', 3 * beatMs + probeIntervalMs)
+      script.until('it is suspect', () => status() === 'suspect', 3 * heartbeatMs + probeIntervalMs)
       script.resume(silent)
       script.until('it has refuted that', () => status() === 'alive', probeIntervalMs)
       script.run(2_000)

@@ -24,7 +24,7 @@ function framesOfLearner(
   script: Script,
   { leader, learners }: ReturnType<typeof idleCluster>,
 ): number {
-  const { beatMs } = script.simulation.plan.timing
+  const { heartbeatMs } = script.simulation.plan.timing
   const pairs = learners.flatMap(({ id }) => [leader.id + id, id + leader.id])
   let frames = 0
   script.simulation.watch({
@@ -34,7 +34,7 @@ function framesOfLearner(
   })
   const beats = 200
   for (let beat = 0; beat < beats; beat++) {
-    script.run(beatMs)
+    script.run(heartbeatMs)
     const { leaderLease } = script.of(leader).election
     const now = script.runOf(leader).process.clock.now()
     for (const learner of learners) {
@@ -42,7 +42,7 @@ function framesOfLearner(
       script.check(leaderLease?.isAnswering(learner.id, now) === true, 'it could get a vote')
     }
   }
-  return frames / learners.length / ((beats * beatMs) / 1_000)
+  return frames / learners.length / ((beats * heartbeatMs) / 1_000)
 }
 
 /** With heartbeats, a learner costs 16.4, 51 and 2.7 frames a second. */
@@ -98,9 +98,9 @@ export const idleLearnerRenews: Scenario = {
   run: (begin) => {
     const script = begin()
     const [learner] = idleCluster(script).learners as [SimulatedPeer]
-    const { sessionTimeoutMs, driftBound, beatMs } = lanTiming
+    const { sessionTimeoutMs, driftBound, heartbeatMs } = lanTiming
     // An answer waits for up to two heartbeat rounds.
-    const minLeftMs = safeShareMs(sessionTimeoutMs, driftBound) - pauseMs - 2.5 * beatMs
+    const minLeftMs = safeShareMs(sessionTimeoutMs, driftBound) - pauseMs - 2.5 * heartbeatMs
     for (let ms = 0; ms < sessionTimeoutMs; ms += 10) {
       script.run(10)
       const { deadline = 0 } = script.of(learner).state.session ?? {}
@@ -119,8 +119,8 @@ export const idleLearnerFailovers: readonly Scenario[] = (['crash', 'pause'] as 
       const { leader, learners } = idleCluster(script)
       script[fault](leader)
       const writes = learners.map((learner) => script.set(learner, '/a/1'))
-      script.failover(leader, 2 * lanTiming.stickinessMs)
-      for (const write of writes) script.done(write, 2 * lanTiming.beatMs)
+      script.failover(leader, 2 * lanTiming.electionTimeoutMs)
+      for (const write of writes) script.done(write, 2 * lanTiming.heartbeatMs)
       script.conclude()
     },
   }),
@@ -139,7 +139,7 @@ export const idleLearnerCutOff: readonly Scenario[] = (['from', 'to'] as const).
     const cutAt = script.now
     if (way === 'to') {
       const isLeaderless = () => script.of(learner).election.leader === undefined
-      const withinMs = pauseMs + lanTiming.stickinessMs + lanTiming.beatMs
+      const withinMs = pauseMs + lanTiming.electionTimeoutMs + lanTiming.heartbeatMs
       script.until('the learner drops its leader', isLeaderless, withinMs)
     }
     const isMissed = () => leaderLease?.isAnswering(learner.id, clock.now()) === false

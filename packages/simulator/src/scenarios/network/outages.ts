@@ -135,7 +135,7 @@ export const twoSurvivors: Scenario = {
       awaitSessions(script)
       script.run(script.world.between(0.8, 1.2) * lanTiming.sessionTimeoutMs + 3_000)
       for (const peer of [leader, ...learners]) peer.crash({ losesPower: true })
-      script.failover(leader, 2 * lanTiming.stickinessMs)
+      script.failover(leader, 2 * lanTiming.electionTimeoutMs)
     }
   },
 }
@@ -164,7 +164,7 @@ export const randomSilences: Scenario = {
       script.run(10_000)
       const leader = script.settle()
       script.crash(leader)
-      script.failover(leader, lanTiming.stickinessMs)
+      script.failover(leader, lanTiming.electionTimeoutMs)
     }
   },
 }

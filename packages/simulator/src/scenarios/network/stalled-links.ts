@@ -71,7 +71,7 @@ export const shortSessions: Scenario = {
     for (const timing of [
       datacenterTiming,
       { ...lanTiming, sessionTimeoutMs: 1_500 },
-      { ...lanTiming, beatMs: 300, leaseMs: 1_000, stickinessMs: 1_200 },
+      { ...lanTiming, heartbeatMs: 300, leaseMs: 1_000, electionTimeoutMs: 1_200 },
     ]) {
       const script = begin({ timing, linkBreakMs })
       const { leader, others } = script.bootstrap()

@@ -8,7 +8,7 @@ import { has } from './orphaned-keys.ts'
 
 type Begin = (setting?: Setting) => Script
 
-const { sessionTimeoutMs, beatMs } = datacenterTiming
+const { sessionTimeoutMs, heartbeatMs } = datacenterTiming
 
 function beginInDatacenter(begin: Begin, setting: Setting = {}): Script {
   const script = begin({ timing: datacenterTiming, isForwarded: true, ...setting })
@@ -32,7 +32,7 @@ export const holderThatLed: Scenario = {
       script.until(
         `the locks of ${holders.join(' and ')} are free`,
         areFree,
-        sessionTimeoutMs + beatMs,
+        sessionTimeoutMs + heartbeatMs,
       )
       script.conclude()
     }

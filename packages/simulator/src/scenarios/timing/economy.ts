@@ -31,7 +31,7 @@ export const economyStalls: Scenario = {
   run: (begin) => {
     const { script, leader } = withHolder(begin, 3, 5)
     const { term } = script.of(leader).election
-    for (let offsetMs = 0; offsetMs < timing.beatMs; offsetMs += 25) {
+    for (let offsetMs = 0; offsetMs < timing.heartbeatMs; offsetMs += 25) {
       script.pause(leader)
       script.run(1_000)
       script.resume(leader)

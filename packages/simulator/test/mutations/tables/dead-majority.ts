@@ -52,7 +52,11 @@ export const deadMajorityMutations: readonly Mutation[] = [
     invariant: 'E3',
     name: 'a leader takes a long lease without asking for a long promise',
     edits: [
-      { file: 'election/src/leader/leader-lease.ts', find: 'long?.stickinessMs ?? ', replace: '' },
+      {
+        file: 'election/src/leader/leader-lease.ts',
+        find: 'long?.electionTimeoutMs ?? ',
+        replace: '',
+      },
     ],
     scenario: longLeaseIsPromised,
   },

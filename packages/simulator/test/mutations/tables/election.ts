@@ -74,8 +74,8 @@ export const electionMutations: readonly Mutation[] = [
       // The voters behave like those of 0.1.0.
       {
         file: 'election/src/election.ts',
-        find: 'const { term, round, stickinessMs } = heartbeat',
-        replace: 'const { term, round } = heartbeat, stickinessMs = undefined',
+        find: 'const { term, round, electionTimeoutMs } = heartbeat',
+        replace: 'const { term, round } = heartbeat, electionTimeoutMs = undefined',
       },
       { file: leadership, find: 'long?.needsEcho ?', replace: 'false ?' },
     ],
@@ -110,8 +110,8 @@ export const electionMutations: readonly Mutation[] = [
       // A heartbeat also names the timeout.
       {
         file: election,
-        find: 'this.#stickiness.promise(now + stickinessMs)',
-        replace: 'this.#stickiness.promise(now + stickinessMs / 4)',
+        find: 'this.#stickiness.promise(now + electionTimeoutMs)',
+        replace: 'this.#stickiness.promise(now + electionTimeoutMs / 4)',
       },
     ],
     scenario: lateAcknowledgements,
