@@ -31,10 +31,8 @@ import pg from 'pg'
 import { type FencedUpdate, fencedUpdate } from 'quorate/recipes'
 declare const update: FencedUpdate
 const { text, values } = fencedUpdate(update)
-await new pg.Pool().query(text, [...values])
-await new pg.Pool().query<{ pages: number }>({ text: \`\${text} RETURNING pages\`, values: [...values] })
-declare const frozen: readonly unknown[]
-export const fake: typeof fencedUpdate = () => ({ text, values: frozen })
+await new pg.Pool().query(text, values)
+await new pg.Pool().query<{ pages: number }>({ text: \`\${text} RETURNING pages\`, values })
 new DatabaseSync('').prepare(text).run(...(values as SQLInputValue[]))
 `
 

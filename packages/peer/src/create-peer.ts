@@ -5,7 +5,6 @@ import { detached } from './async/async-context.ts'
 import type { HostFactory } from './contract/peer-host.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { retirements } from './core/shutdown.ts'
-import type { EnvOptions, StartOptions } from './env/env-options.ts'
 import { withRunAs } from './env/run-as.ts'
 import { startWarnings } from './env/start-warnings.ts'
 import { openSoundPorts } from './host/open-sound-ports.ts'
@@ -33,14 +32,14 @@ import { inWorker } from './worker/main/worker-host.ts'
  * first waits for a network; `stopOnSignal` ends that wait with ERR_QUORATE_STOPPED. There it also
  * sets a damaged directory aside, if a leader answers within two safety periods.
  *
+ * `cluster` is required, unless `runAs` reads it from `QUORATE_CLUSTER`.
+ *
  * @throws QuorateError ERR_QUORATE_OPTION (with the option's name, value and rule),
  * ERR_QUORATE_STORAGE (the directory is unusable; the error says why), ERR_QUORATE_ADDRESS_IN_USE,
  * ERR_QUORATE_ADDRESS_UNAVAILABLE, ERR_QUORATE_TRANSPORT_UNAVAILABLE, ERR_QUORATE_KUBERNETES.
  * Nothing is left open.
  */
-export async function createPeer<T extends PeerOptions = PeerOptions & EnvOptions>(
-  options: StartOptions<T>,
-): Promise<Peer> {
+export async function createPeer(options: Partial<PeerOptions>): Promise<Peer> {
   return await startPeer(withRunAs(options as PeerOptions), { isShared: false })
 }
 

@@ -2,7 +2,6 @@
 
 import { processWide } from './async/process-wide.ts'
 import { startPeer } from './create-peer.ts'
-import type { EnvOptions, StartOptions } from './env/env-options.ts'
 import { withRunAs } from './env/run-as.ts'
 import type { PeerOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
@@ -31,9 +30,7 @@ const byCluster = processWide('sharedPeers', () => new Map<string, Shared>())
  *
  * @throws as `createPeer`
  */
-export async function sharedPeer<T extends PeerOptions = PeerOptions & EnvOptions>(
-  options: StartOptions<T>,
-): Promise<Peer> {
+export async function sharedPeer(options: Partial<PeerOptions>): Promise<Peer> {
   return await findOrStart(withRunAs(options as PeerOptions))
 }
 

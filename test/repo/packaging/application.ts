@@ -113,8 +113,6 @@ await sharedPeer({ runAs: 'replica', stopOnSignal: { close: [() => {}] } })
 await createPeer({ cluster: 'typed', runAs: 'service' })
 // @ts-expect-error: the option is misspelt
 await createPeer({ runAs: 'replica', secrt: 'a' })
-// @ts-expect-error: only the variables may lack the cluster's name
-await createPeer({ bootstrap: 'auto' })
 const held = await lock(peer, 'a').acquire()
 export const token: bigint = held.fencingToken
 // @ts-expect-error: a token is a bigint

@@ -4,7 +4,6 @@ import { emitWarning, resolveDnsNames, resolvePortsOptions, rotationRule } from 
 import { requireBoolean, requireFields, requireRule } from '../arguments/rules.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveOptions } from '../options/resolve.ts'
-import type { EnvOptions } from './env-options.ts'
 import * as parsers from './parsers.ts'
 import { scriptOptions } from './script-options.ts'
 import { readSecretFile } from './secret-file.ts'
@@ -75,19 +74,11 @@ interface Use {
  * @throws QuorateError ERR_QUORATE_OPTION with the variable's name: its value is invalid, or
  * `QUORATE_LISTEN` names no host although `required` or a variable of discovery is set.
  */
-export function optionsFromEnv<T extends EnvOptions = EnvOptions>(
-  env: Environment | undefined,
-  use: Use,
-): NoInfer<T>
-// With `T`, a fake need not return the marker. A wrapper's parameters get types only if both overloads have it.
-export function optionsFromEnv<_T extends EnvOptions = EnvOptions>(
-  env?: Environment,
-): Partial<PeerOptions>
 export function optionsFromEnv(
-  source: Environment = process.env,
+  env: Environment = process.env,
   use: Use = {},
 ): Partial<PeerOptions> {
-  return readVariables(source, use)
+  return readVariables(env, use)
 }
 
 /**

@@ -28,7 +28,7 @@ export interface FencedUpdate {
 
 export interface Statement {
   readonly text: string
-  readonly values: readonly unknown[]
+  readonly values: unknown[]
 }
 
 /** A name without special characters, optionally after its schema. */
