@@ -8,7 +8,7 @@ const fixtures = join(import.meta.dirname, '../../../packages/runtime/test/stora
  * Fills a directory with the fixture of a disk format. Each fixture is from the cluster `fixture`, and
  * is Brotli-compressed JSON that maps each file name to its bytes in Latin-1.
  */
-export function unpackDirectory(format: number, directory: string): void {
+export function unpackDirectory(format: number | string, directory: string): void {
   const archive = readFileSync(join(fixtures, `format-${format}.json.br`))
   const files: Record<string, string> = JSON.parse(brotliDecompressSync(archive).toString())
   mkdirSync(join(directory, 'store'))
