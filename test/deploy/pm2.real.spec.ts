@@ -92,7 +92,6 @@ describe('pm2 in cluster mode', function () {
     const logs = { error_file: join(pm2.home, 'errors'), merge_logs: true }
     const variables = {
       ...env,
-      QUORATE_CLUSTER: uniqueCluster('pm2'),
       PORT: '0',
       SERVICE: resolve(imageProgram()),
     }

@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { exampleStarter } from './example-process.ts'
 import { keepAliveProxy } from './keep-alive-proxy.ts'
@@ -36,7 +35,7 @@ describe('the service of the guide, as three replicas behind a keep-alive proxy'
   it('goes through a rolling deploy, a kill and a replaced machine', async () => {
     using proxy = await keepAliveProxy()
     const ports = await freePorts(6)
-    const [cluster, secretFile] = [uniqueCluster('guide'), join(folder, 'secret')]
+    const [cluster, secretFile] = ['orders', join(folder, 'secret')]
     writeFileSync(secretFile, 'a secret of sixteen bytes or more\n')
     const addresses = ports.slice(3).map((port) => `127.0.0.1:${port}`)
     const envOf = (i: number, disk = `disk-${i}`) => ({

@@ -5,6 +5,7 @@ import { detached } from './async/async-context.ts'
 import type { HostFactory } from './contract/peer-host.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { retirements } from './core/shutdown.ts'
+import { requireNoStoreNamedMemory } from './deployment/storage-choice.ts'
 import { withRunAs } from './env/run-as.ts'
 import { startWarnings } from './env/start-warnings.ts'
 import { openSoundPorts } from './host/open-sound-ports.ts'
@@ -54,14 +55,22 @@ export async function startPeer(
   for (const { option, text } of mistakes) warnAbout(resolved, text, { option })
   for (const text of unknownRiskWarnings(resolved))
     warnAbout(resolved, text, { option: 'acceptRisks' })
+  const checkStorage = async () => {
+    if (options.storage === 'memory') await requireNoStoreNamedMemory()
+  }
   // The peer outlives the request that may have created it.
-  return await detached(() => create(resolved, isShared, signal))
+  return await detached(() => create(resolved, { isShared, signal, checkStorage }))
+}
+
+interface Creation {
+  readonly isShared: boolean
+  readonly signal: AbortSignal | undefined
+  readonly checkStorage: () => Promise<void>
 }
 
 async function create(
   options: ResolvedOptions,
-  isShared: boolean,
-  signal?: AbortSignal,
+  { isShared, signal, checkStorage }: Creation,
 ): Promise<Peer> {
   const signalStop = options.stopOnSignal ? stopOnSignal() : undefined
   const stopOptions = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
@@ -85,6 +94,7 @@ async function create(
   try {
     const { host } = options.listen
     if (host === 'lan') await awaitLan(options, signalStop, signal)
+    await checkStorage()
     const addressCheck = (address: string) => lostAddressCheck(host, address)
     if (options.releaseOnExit && options.worker) watchBeforeThread()
     const setUp = setUpOf(options, lacksSigtermHandler)

@@ -32,7 +32,7 @@ describe('two clusters of the same size on one machine', function () {
       misrouted = await createPeer({
         cluster: clusters[1] ?? '',
         name: 'astray',
-        discovery: { seeds },
+        discovery: { seeds, lan: true },
       })
       await misrouted.ready()
       await until('it joins its own cluster', () =>

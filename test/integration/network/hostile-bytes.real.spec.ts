@@ -30,7 +30,10 @@ describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
     await once(recorder, 'listening')
     recorder.on('message', (packet) => recorded.push(Uint8Array.from(packet)))
     const seeds = [`127.0.0.1:${recorder.address().port}`]
-    peers = await bootstrapPeers(3, { cluster: uniqueCluster('hostile'), discovery: { seeds } })
+    peers = await bootstrapPeers(3, {
+      cluster: uniqueCluster('hostile'),
+      discovery: { seeds, lan: true },
+    })
     for (const peer of peers) {
       peer.on('member:dead', ({ member }) => {
         if (peers.some(({ id }) => id === member.id)) deaths.push(`${peer.name}: ${member.name}`)

@@ -38,7 +38,7 @@ onEachTransport('a process without the secret', function (transport) {
     recorder = createSocket('udp4').bind(0, '127.0.0.1')
     await once(recorder, 'listening')
     recorder.on('message', (packet) => recorded.push(Uint8Array.from(packet)))
-    const discovery = { seeds: [`127.0.0.1:${recorder.address().port}`] }
+    const discovery = { seeds: [`127.0.0.1:${recorder.address().port}`], lan: true }
     peers = await bootstrapPeers(3, { cluster, transport, secret, timing, discovery })
     await until('datagrams of all are recorded', () => recorded.length >= 6)
   })

@@ -110,6 +110,7 @@ export const peerLayers: readonly string[] = [
   'jobs',
   'options',
   'env',
+  'deployment',
   'status',
   'leading',
   'operations',

@@ -68,7 +68,7 @@ export function addServeCommand(program: Command, context: CommandContext): void
     flag('--discovery-lag-ms <ms>', 'how long the list of replicas may lag').argParser(
       parseInteger,
     ),
-    flag('--data <directory>', 'where to store the state; by default, in memory'),
+    flag('--data <directory|memory>', 'where to store the state'),
     flag('--name <name>', "this peer's display name"),
     flag('--voters <n>', 'the target number of voters of a new cluster').argParser(parseInteger),
     flag('--priority <n>', 'preference for leadership, -100 to 100').argParser(parseInteger),
@@ -100,7 +100,9 @@ async function serve(context: CommandContext, flags: Flags): Promise<void> {
   const adopt = hasFlag ?? parsers.isOn(process.env.QUORATE_ADOPT ?? '')
   // Refuse wrong options before the peer joins and becomes a voter.
   const gatewayPorts = await gatewayOptionsOf(flags)
-  if (adopt && data === undefined) throw new Failure(exitCodes.usage, '--adopt needs --data')
+  const isOnDisk = data !== undefined && data !== 'memory'
+  if (adopt && !isOnDisk)
+    throw new Failure(exitCodes.usage, '--adopt needs --data with a directory')
   const shared = await peerOptionsOf(context.flags)
   const starting = context.start({
     ...shared,
@@ -109,7 +111,7 @@ async function serve(context: CommandContext, flags: Flags): Promise<void> {
     bootstrap: options.bootstrap || undefined,
     discovery: { ...shared.discovery, lagMs },
     zookeeperLimits: gatewayPorts.length > 0,
-    storage: data === undefined ? undefined : { directory: data, adopt },
+    storage: isOnDisk ? { directory: data, adopt } : data,
     election: { algorithm: election },
     logger: stderrLogger(output, context.flags.verbose ? 'debug' : 'info'),
   })

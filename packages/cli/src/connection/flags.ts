@@ -29,6 +29,8 @@ export interface SharedFlags extends KubernetesFlags {
   readonly dns?: readonly string[]
   readonly peersFile?: string
   readonly lan: boolean
+  /** Set by `observerFlags`, whose added seed must not end multicast. */
+  readonly isLanKept?: boolean
   readonly lanInterfaces?: { readonly interfaces: readonly string[] }
   readonly secretFile?: readonly string[]
   readonly listen?: Listen
@@ -94,16 +96,23 @@ export function observerFlags(program: Command): SharedFlags {
   const isWildcard = host === '0.0.0.0' || host === '::'
   const own = isWildcard ? advertise : `${host.includes(':') ? `[${host}]` : host}:${port}`
   const seeds = [...(own === undefined ? [] : [own]), ...(flags.seeds ?? [])]
+  const beside = { ...rest, seeds, ...(own !== undefined && { isLanKept: usesLan(flags) }) }
   // Without a target to route to, the observer would listen on loopback.
-  const hasTarget =
-    seeds.length > 0 || (flags.dns ?? flags.peersFile ?? flags.kubernetes) !== undefined
+  const hasTarget = own !== undefined || hasList(flags)
   const isOnLan = given === 'lan' && advertise === undefined
-  if (isOnLan || !hasTarget) return { ...rest, seeds, listen: { host: given } }
-  return { ...(flags.kubernetes !== undefined && { kubernetesPort: port }), ...rest, seeds }
+  if (isOnLan || !hasTarget) return { ...beside, listen: { host: given } }
+  return { ...(flags.kubernetes !== undefined && { kubernetesPort: port }), ...beside }
 }
 
-export function usesLan({ lan }: SharedFlags): boolean {
-  return lan && !parsers.isOff(process.env.QUORATE_LAN ?? '')
+function hasList({ seeds = [], dns = [], peersFile, kubernetes }: SharedFlags): boolean {
+  return seeds.length + dns.length > 0 || (peersFile ?? kubernetes) !== undefined
+}
+
+export function usesLan(flags: SharedFlags): boolean {
+  const { QUORATE_LAN = '' } = process.env
+  if (!flags.lan || parsers.isOff(QUORATE_LAN)) return false
+  const isAsked = flags.isLanKept || parsers.isOn(QUORATE_LAN) || flags.lanInterfaces !== undefined
+  return isAsked || flags.listen?.host === 'lan' || !hasList(flags)
 }
 
 export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {

@@ -1,15 +1,16 @@
 /** `optionsFromEnv`: the options of `createPeer` that the variables of `quorate serve` stand for. */
 import { notShown, optionError, QuorateError, type Secret, withoutSecrets } from '@quorate/kernel'
 import { emitWarning, resolveDnsNames, resolvePortsOptions, rotationRule } from '@quorate/runtime'
-import { requireBoolean, requireFields, requireRule } from '../arguments/rules.ts'
+import { given, requireBoolean, requireFields, requireRule } from '../arguments/rules.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveOptions } from '../options/resolve.ts'
+import { withFieldsOf } from './merge.ts'
 import * as parsers from './parsers.ts'
 import { scriptOptions } from './script-options.ts'
 import { readSecretFile } from './secret-file.ts'
 import { slipInName, slipInValue } from './slips.ts'
 import { oneMachineAdvice, recordRead } from './start-warnings.ts'
-import { type Environment, secretNames, variablesIn } from './variables.ts'
+import { type Environment, listNames, secretNames, variablesIn } from './variables.ts'
 
 type Options = Partial<PeerOptions>
 type Row = readonly [option: string, parse: (text: string) => unknown]
@@ -81,11 +82,8 @@ export function optionsFromEnv(
   return readVariables(env, use)
 }
 
-/**
- * `code` has the options beside `runAs`. Its host counts unless `QUORATE_LISTEN` is set. If either
- * side speaks of other machines, the other must not put a replica on loopback by accident.
- */
-export function readVariables(source: Environment, use: Use, code?: Options): Options {
+/** Returns the options that the variables set. `code` has the options beside `runAs`. */
+export function readVariables(source: Environment, use: Use, code: Options = {}): Options {
   // A validated environment, such as envalid's, throws for a name that it lacks.
   const env = Object.fromEntries(Object.entries(source))
   // As the callback of `map()`, this function gets an index.
@@ -103,26 +101,49 @@ export function readVariables(source: Environment, use: Use, code?: Options): Op
       const text = variables.get(name)
       if (text !== undefined) setAt(read, option, parsed(name, text, parse))
     }
-    const { secondSecret, ...given } = read
-    const { host } = code?.listen ?? {}
-    const isOnNetwork = host !== undefined && !parsers.isLoopbackHost(String(host))
-    const { seeds, dns, file, kubernetes, lan } = given.discovery ?? {}
-    if (isOnNetwork || (host !== undefined && !(seeds ?? dns ?? file ?? kubernetes ?? lan))) {
-      // A port in a script's code would become a seed, which discards the code's discovery.
-      given.listen ??= script ? { host } : code?.listen
-    }
-    if ((required || (isOnNetwork && !script)) && given.listen?.host === undefined) {
+    const { secondSecret, ...named } = read
+    if (variables.get('QUORATE_DATA') === 'memory') named.storage = 'memory'
+    requireSameCluster(code.cluster, named.cluster)
+    const listen = listenOf(code, named, script)
+    if (listen !== code.listen) named.listen ??= {}
+    const merged = withFieldsOf({ ...code, listen }, named)
+    if (required && (merged.listen ?? listen)?.host === undefined) {
       throw refusal('QUORATE_LISTEN', variables.get('QUORATE_LISTEN'), requiredRule)
     }
-    const options = script ? scriptOptions(given, code?.name) : given
-    requireCompanions(variables, options)
-    checkValues(variables, options)
+    requireCompanions(variables, { ...code, ...merged })
+    const options = script ? scriptOptions(merged, code, named.discovery) : merged
+    requireHostForDiscovery(variables, { ...code, ...options })
+    checkValues(variables, { ...given(code), ...options })
     if (secondSecret === undefined) return options
-    return { ...options, secret: [options.secret as Secret, secondSecret] }
+    const [first] = [options.secret ?? code.secret].flat()
+    return { ...options, secret: [first as Secret, secondSecret] }
   } catch (error) {
     const texts = secretNames.map((name) => variables.get(name))
-    throw withoutSecrets(error, [read.secret, read.secondSecret, ...texts])
+    throw withoutSecrets(error, [code.secret, read.secret, read.secondSecret, ...texts])
   }
+}
+
+/** Otherwise a script for one cluster, started on a machine of another, would write into that. */
+function requireSameCluster(inCode: string | undefined, inVariable: string | undefined): void {
+  if (inCode === undefined || inVariable === undefined || inCode === inVariable) return
+  const rule = `unset, or the cluster that the code names (${JSON.stringify(inCode)}); to let the variable choose, remove cluster from the code`
+  throw refusal('QUORATE_CLUSTER', inVariable, rule)
+}
+
+/**
+ * The part of the code's `listen` that counts. A loopback host does not if the variables speak of
+ * other machines. A port in a script's code belongs to no replica.
+ */
+function listenOf({ listen }: Options, { discovery }: Options, isScript?: boolean) {
+  if (listen === undefined) return undefined
+  const { host, port } = Object(listen)
+  const isDiscarded = findsOthers(discovery) && parsers.isLoopbackHost(String(host))
+  if (isScript) return isDiscarded ? {} : { host }
+  return isDiscarded ? { port } : listen
+}
+
+function findsOthers({ seeds, dns, file, kubernetes, lan }: Options['discovery'] = {}): boolean {
+  return Boolean(seeds ?? dns ?? file ?? kubernetes ?? lan)
 }
 
 /** A route that calls `sharedPeer` reads the same variables in each request. */
@@ -182,28 +203,27 @@ const companions = [
   ['QUORATE_ADOPT', 'QUORATE_DATA', 'a directory'],
 ] as const
 
-function requireCompanions(
-  variables: Map<string, string>,
-  { listen, discovery }: Partial<PeerOptions>,
-): void {
-  const names = peerVariables.filter((name) => variables.has(name))
+/** The code may supply what the main variable would. */
+function requireCompanions(variables: Map<string, string>, options: Options): void {
+  const supplied = {
+    QUORATE_KUBERNETES: options.discovery?.kubernetes?.selector,
+    QUORATE_SECRET: options.secret,
+    QUORATE_DATA: options.storage?.directory,
+  }
   for (const [details, main, rule] of companions) {
-    const detail = names.find((name) => name.startsWith(details))
-    if (detail === undefined || variables.has(main) || names.includes(`${main}_FILE`)) continue
-    throw refusal(main, undefined, `${rule} when ${detail} is set`)
+    const detail = peerVariables.find((name) => variables.has(name) && name.startsWith(details))
+    if (detail === undefined || supplied[main] !== undefined) continue
+    throw refusal(main, variables.get(main), `${rule} when ${detail} is set`)
   }
-  if (
-    variables.has('QUORATE_LAN_INTERFACES') &&
-    parsers.isOff(variables.get('QUORATE_LAN') ?? '')
-  ) {
-    throw refusal(
-      'QUORATE_LAN',
-      variables.get('QUORATE_LAN'),
-      'true when QUORATE_LAN_INTERFACES is set',
-    )
+  const lan = variables.get('QUORATE_LAN')
+  if (variables.has('QUORATE_LAN_INTERFACES') && parsers.isOff(lan ?? '')) {
+    throw refusal('QUORATE_LAN', lan, 'true when QUORATE_LAN_INTERFACES is set')
   }
-  const list = names.find((name) => /_(SEEDS|DNS|PEERS_FILE|KUBERNETES)$/.test(name))
-  const source = list ?? (discovery?.lan ? names.findLast((name) => /_LAN/.test(name)) : undefined)
+}
+
+function requireHostForDiscovery(variables: Map<string, string>, { listen }: Options): void {
+  const isOn = (name: string) => variables.has(name) && !parsers.isOff(variables.get(name) ?? '')
+  const source = [...listNames, 'QUORATE_LAN_INTERFACES', 'QUORATE_LAN'].find(isOn)
   if (source === undefined || listen?.host !== undefined) return
   const rule = `a host and port such as 0.0.0.0:7400 when ${source} is set, or each machine starts its own cluster`
   throw refusal('QUORATE_LISTEN', variables.get('QUORATE_LISTEN'), rule)

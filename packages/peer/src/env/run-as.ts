@@ -13,7 +13,7 @@ type Default = [roles: string[], value: Options, applies: (options: Options) => 
 
 /**
  * A default yields only where it cannot work, so that any other conflict gets its usual error.
- * docs/reference/options.md has the same table. A released row never changes.
+ * docs/reference/options.md has the same table.
  */
 const defaults: readonly Default[] = [
   [['replica'], { bootstrap: 'auto' }, (it) => it.voter !== false && hostOf(it) !== 'lan'],
@@ -33,7 +33,9 @@ export function withRunAs(code: PeerOptions, env: Environment = process.env): Pe
   const script = role === 'script'
   const use = { required: !script && requiresHost(env), script }
   const set = { ...given(code), ...readVariables(env, use, code) } as PeerOptions
-  const rows = defaults.filter(([roles, , applies]) => roles.includes(role) && applies(set))
+  // A variable that names single times keeps the code's preset, with its defaults.
+  const facts = typeof set.timing === 'object' ? { ...set, timing: code.timing } : set
+  const rows = defaults.filter(([roles, , applies]) => roles.includes(role) && applies(facts))
   return Object.assign({}, ...rows.map(([, value]) => value), set)
 }
 

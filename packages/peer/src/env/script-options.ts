@@ -2,19 +2,27 @@
 import { isIP } from 'node:net'
 import { formatAddress, parseAddress } from '@quorate/kernel'
 import { chooseLanAddress, readInterfaces } from '@quorate/runtime'
+import { defaultLan } from '../options/lists.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 
 type Options = Partial<PeerOptions>
 
-/** The fields that are undefined override those of the code, when the result is spread after them. */
-export function scriptOptions(replica: Options, name?: string): Options {
-  const discovery = discoveryOf(replica)
+/**
+ * `listed` is the discovery that the variables name. The fields that are undefined override those of
+ * the code, when the result is spread after them.
+ */
+export function scriptOptions(read: Options, code: Options, listed: Options['discovery']): Options {
+  const replica = {
+    ...read,
+    listen: { ...read.listen, host: read.listen?.host ?? hostForList(listed) },
+  }
+  const discovery = discoveryOf({ discovery: code.discovery, ...replica })
   return {
-    ...replica,
+    ...read,
     ...(discovery && { discovery }),
     listen: { host: hostOf(replica), port: 0 },
     voter: false,
-    name,
+    name: code.name,
     storage: undefined,
     bootstrap: undefined,
     advertise: undefined,
@@ -22,8 +30,8 @@ export function scriptOptions(replica: Options, name?: string): Options {
 }
 
 /** The script cannot advertise a free port, so it listens on the advertised address if it can. */
-function hostOf({ listen, advertise, discovery }: Options): string | undefined {
-  const host = listen?.host ?? hostForList(discovery)
+function hostOf({ listen, advertise }: Options): string | undefined {
+  const host = listen?.host
   const advertised = parseAddress(advertise?.[0] ?? '')?.host
   const isOpen = host === 'lan' || isWildcard(host)
   return isOpen && advertised !== undefined && isOwnAddress(advertised) ? advertised : host
@@ -38,13 +46,12 @@ function hostForList({ seeds, dns, file, kubernetes, lan }: Options['discovery']
   return isIP(first) === 6 ? '::' : '0.0.0.0'
 }
 
-/** The replica's address becomes a seed, and its port stays the port of the pods. */
+/** The replica's address becomes a seed, which must not end multicast. Its port stays the port of the pods. */
 function discoveryOf({ listen = {}, advertise, discovery }: Options): Options['discovery'] {
   const { port } = listen
   if (!port) return discovery
   const lan = typeof discovery?.lan === 'object' ? discovery.lan : {}
-  const host =
-    listen.host === 'lan' ? chooseLanAddress(lan) : (listen.host ?? hostForList(discovery))
+  const host = listen.host === 'lan' ? chooseLanAddress(lan) : listen.host
   const isOpen = listen.host === 'lan' || isWildcard(host)
   const bound = host === undefined || isWildcard(host) ? undefined : formatAddress(host, port)
   const own = (isOpen ? advertise?.[0] : undefined) ?? bound
@@ -52,6 +59,7 @@ function discoveryOf({ listen = {}, advertise, discovery }: Options): Options['d
   const { seeds = [], kubernetes } = discovery ?? {}
   return {
     ...discovery,
+    ...(discovery?.lan === undefined && defaultLan({ listen, discovery }) && { lan: true }),
     ...(own !== undefined && { seeds: [...new Set([own, ...seeds])] }),
     ...(kubernetes && { kubernetes: { port, ...kubernetes } }),
   }

@@ -5,6 +5,13 @@ export type Environment = Readonly<Record<string, string | undefined>>
 
 export const secretNames: readonly string[] = ['QUORATE_SECRET', 'QUORATE_SECOND_SECRET']
 
+export const listNames: readonly string[] = [
+  'QUORATE_SEEDS',
+  'QUORATE_DNS',
+  'QUORATE_PEERS_FILE',
+  'QUORATE_KUBERNETES',
+]
+
 /** Keys derive from these, and the command takes them as they are, so cleaning one would split a cluster. */
 export const verbatimNames: readonly string[] = ['QUORATE_CLUSTER', ...secretNames]
 

@@ -18,7 +18,7 @@ export interface PeerOptions {
   /** The cluster's name, 1 to 64 characters. Peers with a different name are ignored. */
   readonly cluster: string
   /**
-   * Reads the `QUORATE_` variables, which beat these options, and sets the defaults of a role. See
+   * Reads the `QUORATE_` variables, which beat the fields that they name, and sets the defaults of a role. See
    * "runAs" in docs/reference/options.md.
    *
    * A `'replica'` is a process of a service. It requires a host in production, and defaults to
@@ -105,7 +105,7 @@ export interface PeerOptions {
          * Multicast DNS. It uses the interface that has the address of `listen.host` (of
          * `advertise`, for a wildcard), or the interfaces listed by name (`eth0`) or address. An
          * address is announced only on interfaces from which it is reachable.
-         * @default true
+         * @default true without a list of peers, and with `listen.host: 'lan'`
          */
         readonly lan?: boolean | { readonly interfaces: readonly string[] } | undefined
         /**
@@ -201,7 +201,9 @@ export interface PeerOptions {
    * place as a voter and its data. Either all initial voters have storage or none has. `adopt`
    * accepts a copied or restored directory; use it only if no peer has run on the original or on
    * another copy since the copy was made.
-   * @default in memory: a restarted process is a new peer
+   *
+   * With `'memory'`, a restarted process is a new peer, and the keys end with the last one.
+   * @default 'memory', but a deployed peer with `bootstrap` must choose
    */
   readonly storage?: // The absent fields let a program read `options.storage?.directory` without narrowing the type.
     | (string & { readonly directory?: undefined; readonly adopt?: undefined })

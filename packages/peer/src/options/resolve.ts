@@ -33,6 +33,7 @@ import {
 import { encodeMetadata } from '../model/metadata.ts'
 import type { Logger } from '../reporting/logger.ts'
 import { exactList, isExactList, resolveKubernetes } from './kubernetes.ts'
+import { defaultLan, isBlank } from './lists.ts'
 import type { PeerOptions, ResolvedOptions, TimingOptions } from './peer-options.ts'
 import { resolveStopOnSignal } from './stop-on-signal.ts'
 
@@ -56,7 +57,7 @@ const resolvers = {
   transport: ({ transport }) => ({ transport: resolveTransport(transport) }),
   crashEvidence: ({ crashEvidence }) => resolveCrashEvidence(crashEvidence),
   advertise: ({ advertise }) => ({ advertise: resolveAdvertise(advertise) }),
-  discovery: ({ discovery }) => ({ discovery: resolveDiscovery(discovery) }),
+  discovery: (options) => ({ discovery: resolveDiscovery(options) }),
   gossip: ({ gossip = true }) => ({ gossip: requireBoolean('gossip', gossip) }),
   bootstrap: (options) => ({
     bootstrap: resolveBootstrap(options.bootstrap),
@@ -170,19 +171,15 @@ function resolveAdvertise(advertise: PeerOptions['advertise']): Address | undefi
   return entries[0]?.trim()
 }
 
-/** `text.split(',')` leaves such entries after a trailing comma, and for an empty text. */
-function isBlank(entry: unknown): boolean {
-  return typeof entry === 'string' && entry.trim() === ''
-}
-
 function isAddress(entry: unknown): boolean {
   return typeof entry === 'string' && parseAddress(entry.trim()) !== undefined
 }
 
-function resolveDiscovery(discovery: PeerOptions['discovery'] = {}): ResolvedOptions['discovery'] {
+function resolveDiscovery(options: PeerOptions): ResolvedOptions['discovery'] {
+  const { discovery = {} } = options
   const fields = ['lan', 'seeds', 'dns', 'file', 'resolve', 'kubernetes', 'lagMs']
   requireFields('discovery', discovery, fields)
-  const { lan = true, seeds = [], dns, file, resolve, lagMs = 0 } = discovery
+  const { lan = defaultLan(options), seeds = [], dns, file, resolve, lagMs = 0 } = discovery
   const isCallable = resolve === undefined || typeof resolve === 'function'
   requireRule(
     'discovery.resolve',
@@ -264,12 +261,17 @@ function resolveVoter({ voter = true, bootstrap }: PeerOptions): Pick<ResolvedOp
 }
 
 function resolveStorage(storage: PeerOptions['storage']): ResolvedOptions['storage'] {
-  if (storage === undefined) return undefined
+  if (storage === undefined || storage === 'memory') return undefined
   if (typeof storage === 'string') {
     requirePath('storage', storage)
     return { directory: storage, adopt: false }
   }
-  requireFields('storage', storage, ['directory', 'adopt'], 'the path of a directory, or an object')
+  requireFields(
+    'storage',
+    storage,
+    ['directory', 'adopt'],
+    "'memory', the path of a directory, or an object",
+  )
   const { directory, adopt = false } = storage
   requirePath('storage.directory', directory)
   return { directory, adopt: requireBoolean('storage.adopt', adopt) }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
+import { wanTiming } from '@quorate/kernel'
 import { lifelineObstacle } from '@quorate/runtime'
 import { optionsFromEnv } from '../../src/env/options-from-env.ts'
 import { withRunAs } from '../../src/env/run-as.ts'
@@ -13,7 +14,7 @@ const production = { NODE_ENV: 'production' }
 const pod = { KUBERNETES_SERVICE_HOST: '127.0.0.1' }
 const machine = {
   ...production,
-  QUORATE_CLUSTER: 'staging',
+  QUORATE_CLUSTER: 'orders',
   QUORATE_NAME: 'orders-1',
   QUORATE_SECRET: secret,
   QUORATE_LISTEN: '10.0.0.1:7400',
@@ -52,6 +53,16 @@ describe('runAs', () => {
   it('refuses another role, and names the two', () => {
     for (const runAs of ['Replica', 'service', '', true, null]) {
       assert.throws(() => resolveOptions(replica({ runAs })), /runAs .*'replica' or 'script'/)
+    }
+  })
+
+  it('refuses a variable that names another cluster than the code', () => {
+    for (const start of [replica, script]) {
+      assert.throws(() => start({ cluster: 'billing' }, machine), {
+        code: 'ERR_QUORATE_OPTION',
+        message: /^QUORATE_CLUSTER must be .*"billing".*got "orders"/,
+      })
+      assert.equal(start({ cluster: undefined }, machine).cluster, 'orders')
     }
   })
 
@@ -108,11 +119,62 @@ describe('runAs', () => {
       assert.deepEqual(replica({ stopOnSignal: { close } }, machine).stopOnSignal, { close })
     })
 
-    it('replaces an option that has fields as a whole', () => {
-      const code = { discovery: { lan: false, seeds: ['10.9.9.9:1'] }, listen: { port: 1 } }
-      const { discovery, listen } = replica(code, machine)
-      assert.deepEqual(discovery, { seeds: ['10.0.0.1:7400', '10.0.0.2:7400'] })
-      assert.deepEqual(listen, { host: '10.0.0.1', port: 7400 })
+    it("replaces the code's lists with a variable's, and keeps its other discovery", () => {
+      const lists = { seeds: ['10.9.9.9:1'], dns: 'dev:1', file: 'peers', resolve: () => [] }
+      const discovery = { ...lists, kubernetes: { selector: 'a=b' }, lan: false, lagMs: 9 }
+      assert.deepEqual(replica({ discovery }, machine).discovery, {
+        seeds: ['10.0.0.1:7400', '10.0.0.2:7400'],
+        lan: false,
+        lagMs: 9,
+      })
+    })
+
+    const host = { listen: { host: '10.0.0.1', port: 7400 } }
+    const seeds = ['10.0.0.2:7400']
+    const pods = { selector: 'a=b', port: 1 }
+    const eth0 = { interfaces: ['eth0'] }
+    for (const [variable, option, inCode, expected] of [
+      ['LIMITS=storeBytes=99', 'limits', { valueBytes: 9 }, { valueBytes: 9, storeBytes: 99 }],
+      ['DISCOVERY_LAG_MS=9', 'discovery', { seeds }, { seeds, lagMs: 9 }],
+      ['LAN=off', 'discovery', { seeds }, { seeds, lan: false }],
+      ['LAN=on', 'discovery', { lan: eth0 }, { lan: eth0 }],
+      [
+        'KUBERNETES=c=d',
+        'discovery',
+        { kubernetes: pods },
+        { kubernetes: { ...pods, selector: 'c=d' } },
+      ],
+      [
+        'KUBERNETES_PORT=2',
+        'discovery',
+        { kubernetes: pods },
+        { kubernetes: { ...pods, port: 2 } },
+      ],
+      ['LISTEN=:7401', 'listen', { host: 'lan' }, { host: 'lan', port: 7401 }],
+      ['LISTEN=10.0.0.9', 'listen', host.listen, { host: '10.0.0.9', port: 7400 }],
+      ['ADOPT=true', 'storage', '/data', { directory: '/data', adopt: true }],
+      ['DATA=memory', 'storage', { directory: '/data', adopt: false }, 'memory'],
+      ['DATA=/data', 'storage', 'memory', { directory: '/data' }],
+      ['TIMING=leaseMs=2000', 'timing', 'wan', { ...wanTiming, leaseMs: 2_000 }],
+      ['TIMING=roundMs=9', 'timing', { leaseMs: 300 }, { leaseMs: 300, roundMs: 9 }],
+      ['TIMING=wan', 'timing', { leaseMs: 300 }, 'wan'],
+      [`SECOND_SECRET=${secret}2`, 'secret', secret, [secret, `${secret}2`]],
+    ]) {
+      const [, name, value] = /^(\w+)=(.*)/.exec(variable)
+      it(`changes only what QUORATE_${name}=${value.slice(0, 16)} names`, () => {
+        const options = replica({ ...host, [option]: inCode }, { [`QUORATE_${name}`]: value })
+        assert.deepEqual(options[option], expected)
+      })
+    }
+
+    it("keeps the worker of 'datacenter' if a variable changes one of its times", () => {
+      assert.equal(replica({ timing: 'datacenter' }, { QUORATE_TIMING: 'roundMs=9' }).worker, true)
+    })
+
+    it('refuses to adopt memory', () => {
+      const env = { QUORATE_ADOPT: 'true' }
+      assert.throws(() => replica({ storage: 'memory' }, env), refusal('QUORATE_DATA'))
+      assert.throws(() => replica({}, { ...env, QUORATE_DATA: 'memory' }), refusal('QUORATE_DATA'))
     })
 
     it('requires a host in production, and in a pod unless it tests or develops', () => {
@@ -127,13 +189,11 @@ describe('runAs', () => {
       assert.ok(replica({}, { NODE_ENV: 'qa' }))
     })
 
-    it("accepts the code's host for a list in the variables, unless a variable discards it", () => {
+    it("accepts the code's host for a list in the variables", () => {
       const code = { listen: { host: '0.0.0.0', port: 7400 } }
       const env = { ...machine, QUORATE_LISTEN: undefined }
       assert.deepEqual(replica(code, env).listen, code.listen)
       assert.throws(() => replica({}, { ...env, NODE_ENV: 'test' }), refusal('QUORATE_LISTEN'))
-      const port = { ...production, QUORATE_LISTEN: ':7400' }
-      assert.throws(() => replica(code, port), refusal('QUORATE_LISTEN'))
     })
 
     it("refuses the code's loopback host for the variables of discovery", () => {
@@ -149,16 +209,6 @@ describe('runAs', () => {
           assert.ok(replica(code, { ...env, QUORATE_LISTEN: '127.0.0.1' }))
         }
         assert.deepEqual(replica(code, { ...production, QUORATE_LAN: 'off' }).listen, code.listen)
-      }
-    })
-
-    it("refuses a port alone, which would move it from the code's network to loopback", () => {
-      const env = { QUORATE_LISTEN: ':7401' }
-      for (const host of ['lan', '10.0.0.1', '0.0.0.0']) {
-        assert.throws(() => replica({ listen: { host } }, env), refusal('QUORATE_LISTEN'))
-      }
-      for (const host of [undefined, '127.0.0.1']) {
-        assert.deepEqual(replica({ listen: { host } }, env).listen, { port: 7401 })
       }
     })
 
@@ -190,7 +240,7 @@ describe('runAs', () => {
     it('keeps the errors about options that the user has set', () => {
       for (const [option, code, env] of [
         ['worker', { worker: true, transport: 'quic' }],
-        ['bootstrap', { voter: false }, { QUORATE_BOOTSTRAP: 'auto' }],
+        ['QUORATE_BOOTSTRAP', { voter: false }, { QUORATE_BOOTSTRAP: 'auto' }],
         ['listen', { listen: '10.0.0.1:7400' }],
         ['listen.host', { listen: { host: 7400 } }],
         ['secrt', { secrt: secret }],
@@ -238,6 +288,14 @@ describe('runAs', () => {
       const env = { ...machine, QUORATE_LISTEN: undefined }
       assert.equal(script({ listen: { host: '127.0.0.1' } }, env).listen.host, '0.0.0.0')
       assert.equal(script({ listen: { host: '10.0.0.9' } }, env).listen.host, '10.0.0.9')
+    })
+
+    it("adds the replica's address to the code's seeds, and uses multicast if the replica does", () => {
+      const env = { QUORATE_LISTEN: '10.0.0.1:7400' }
+      const discoveryOf = (code) => resolveOptions(script(code, env)).discovery
+      const { seeds, lan } = discoveryOf({ discovery: { seeds: ['10.0.0.2:7400'] } })
+      assert.deepEqual([seeds, lan], [['10.0.0.1:7400', '10.0.0.2:7400'], false])
+      assert.equal(discoveryOf({}).lan, true)
     })
 
     it("requires no variable, and then keeps the code's name and discovery", () => {
