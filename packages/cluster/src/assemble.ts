@@ -48,6 +48,7 @@ import { HeardVoters } from './readiness/heard-voters.ts'
 import { Readiness } from './readiness/readiness.ts'
 import { VoteWait } from './readiness/vote-wait.ts'
 import { reportComponents } from './reports/components.ts'
+import { release } from './reports/release.ts'
 import type { Component } from './routing/component.ts'
 import { Inbox } from './routing/inbox.ts'
 import type { ClusterParts } from './routing/parts.ts'
@@ -227,7 +228,6 @@ function readinessParts(
 function grantLimitsOf(auto: () => AutoMember): GrantLimits {
   return {
     maxGrantMs: (holder) => auto().leadership?.maxGrantMs(holder, auto().now),
-    maxHeldMs: () => auto().leadership?.maxHeldMs(auto().now) ?? Number.POSITIVE_INFINITY,
     isLimited: () => auto().hasLimitedGrants,
   }
 }
@@ -316,7 +316,7 @@ function createLocalStatus(
     isObserver,
     isAuto,
     hasPermits: isAuto,
-    awaitsDrains: true,
+    release,
     readsLastFrames: transport === 'tcp' && !isForwarded,
     reportsHeard: movesVotes(ports, options),
     movesVotes: movesVotes(ports, options),

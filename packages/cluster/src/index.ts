@@ -37,7 +37,7 @@ export { type Holding, Host } from './host.ts'
 export { type LifelineStatus, lifelineCoverage, lifelineReasons } from './lifelines/status.ts'
 /** @internal */
 export { leaseMsAt } from './load/election-timeout.ts'
-export { crashMarginOf, toleratesFailure } from './readiness/failure-tolerance.ts'
+export { crashMarginOf } from './readiness/failure-tolerance.ts'
 export type { SettingsView } from './settings/current-settings.ts'
 export {
   firstEpochOf,

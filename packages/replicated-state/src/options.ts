@@ -42,8 +42,6 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
   readonly groupSize?: () => number
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
-  /** Ignored. Accepted for callers that pass it. */
-  readonly shortcuts?: boolean
 }
 
 /** Kept for followers that lag: a snapshot costs more than the entries they lack. */

@@ -86,8 +86,6 @@ export interface PortsOptions {
     | {
         readonly lagMs: number
         readonly isLagAssumed?: boolean
-        /** @deprecated Has no effect: a first start on Kubernetes always waits for earlier sessions. */
-        readonly trustsPods?: boolean
       }
     | undefined
   /**

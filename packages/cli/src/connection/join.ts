@@ -67,12 +67,10 @@ export async function joinWithoutKeys(
   const watch = new LeaderWatch(peer)
   const start = performance.now()
   let ledAt: number | undefined
-  // A voter of 0.1.0 or 0.2.0 may lead without any report showing it.
-  const mayBeLed = () => watch.isLeaderReported || watch.hasMetOldVoter
   const needsLog = (now: number) => {
-    ledAt = watch.overview === undefined && mayBeLed() ? (ledAt ?? now) : undefined
+    ledAt = watch.overview === undefined && watch.isLeaderReported ? (ledAt ?? now) : undefined
     // Reports do not confirm a leader whose voters are mostly full, or out of this peer's reach.
-    return ledAt !== undefined && (watch.hasMetOldVoter || now > ledAt + timeoutMs / 2)
+    return ledAt !== undefined && now > ledAt + timeoutMs / 2
   }
   try {
     const isOver = (now: number) =>
@@ -82,7 +80,8 @@ export async function joinWithoutKeys(
     watch.stop()
   }
   const { overview } = watch
-  if (!isEnough(overview) && overview === undefined && mayBeLed()) await join(peer, options)
+  if (!isEnough(overview) && overview === undefined && watch.isLeaderReported)
+    await join(peer, options)
   return overview
 }
 
@@ -110,7 +109,7 @@ export async function copyOrJoin(
     meter(bytes)
   }
   try {
-    await poll(peer, limit, () => peer.leader !== undefined || watch.hasMetOldVoter)
+    await poll(peer, limit, () => peer.leader !== undefined)
     const { leader } = peer
     const what = { scope, isLinearizable: true }
     const copy =

@@ -39,7 +39,6 @@ export class LeaderWatch {
   /** When each member is asked next; never while a request is pending. */
   readonly #dueAt = new Map<string, number>()
   #timer: ReturnType<typeof realTime.setTimeout> | undefined
-  #hasMetOldVoter = false
 
   constructor(peer: Peer) {
     this.#peer = peer
@@ -58,11 +57,6 @@ export class LeaderWatch {
     const missing = report.voters.filter(({ isMissing }) => isMissing)
     const quorum = { voters: report.voters.map(named), missing: missing.map(named) }
     return { leader, quorum, report }
-  }
-
-  /** Whether a voter runs an earlier release, whose reports may not suffice. */
-  get hasMetOldVoter(): boolean {
-    return this.#hasMetOldVoter
   }
 
   /** Whether the latest report of any voter names a leader. */
@@ -99,13 +93,8 @@ export class LeaderWatch {
     this.#dueAt.set(id, Number.POSITIVE_INFINITY)
     const outcome = await internalsOf(this.#peer)?.observer?.reportOf(id, requestMs)
     this.#dueAt.set(id, performance.now() + askAgainMs)
-    if (outcome?.report === undefined) {
-      this.#answers.delete(id)
-      if (outcome?.reason === 'too-old') this.#hasMetOldVoter = true
-      return
-    }
-    this.#answers.set(id, nextAnswer(this.#answers.get(id), outcome.report))
-    if (outcome.report.hasSession === undefined) this.#hasMetOldVoter = true
+    if (outcome?.report === undefined) this.#answers.delete(id)
+    else this.#answers.set(id, nextAnswer(this.#answers.get(id), outcome.report))
   }
 }
 

@@ -40,7 +40,7 @@ export interface Diagnosis {
   readonly checks: Readonly<Record<CheckName, Status | 'skipped'>>
   readonly problems: readonly (Problem & { readonly check: CheckName })[]
   /** One reason may affect several checks. */
-  readonly unchecked: readonly (Required<Omit<Gap, 'isExpected'>> & {
+  readonly unchecked: readonly (Required<Gap> & {
     readonly checks: readonly CheckName[]
   })[]
 }
@@ -71,7 +71,7 @@ export function diagnose(examination: Examination, skipped: readonly CheckName[]
     reason,
     isPending: same.some(({ isPending }) => isPending),
   }))
-  const status = worstOf([...problems, ...gaps.filter(({ isExpected }) => !isExpected)])
+  const status = worstOf([...problems, ...gaps])
   return { status, checks: statuses as Diagnosis['checks'], problems, unchecked }
 }
 

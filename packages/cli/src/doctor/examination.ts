@@ -64,7 +64,7 @@ export async function examine(
     })
     .sort((a, b) => a.peer.name.localeCompare(b.peer.name))
   const answered = peers.filter((one) => one.report !== undefined)
-  // The command's own log stands in for peers that are too old to report.
+  // The command's own log stands in for peers that do not answer.
   const own = all.find((one) => one.peer.id === peer.id)?.report
   const reports = [...answered.map(({ report }) => report), ...(own === undefined ? [] : [own])]
   const [latest] = reports.filter(({ voters }) => voters.length > 0).sort(mostCurrentFirst)

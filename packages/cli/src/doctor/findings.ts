@@ -19,8 +19,6 @@ export interface Gap {
   readonly reason: string
   /** Whether a few more seconds may settle it. */
   readonly isPending?: boolean
-  /** Whether it leaves the overall status as it is. */
-  readonly isExpected?: boolean
 }
 
 export type Finding = Problem | Gap
@@ -35,7 +33,6 @@ export function namesOf(peers: readonly Pick<Named, 'name'>[]): string {
 }
 
 const reasons = {
-  'too-old': 'a release before 0.3.0 cannot report; upgrade it',
   'no-answer':
     'no answer; the process is stalled, or TCP is blocked between it and this command in either direction, as by NAT or a firewall',
   unreadable:

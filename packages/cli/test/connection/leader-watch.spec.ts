@@ -38,7 +38,7 @@ describe("a leader's report", () => {
     assert.ok(!isConfirmed(['a', {}], ['b', {}]))
   })
 
-  it('does not count if the cluster cannot write, or the report is of an earlier release', () => {
+  it('does not count if the cluster cannot write', () => {
     assert.ok(!isConfirmed(['a', { ...leads, voters: votersWithout('b', 'c') }], ['b', {}]))
     assert.ok(!isConfirmed(['a', { ...leads, hasSession: false }], ['b', {}]))
     assert.ok(!isConfirmed(['a', { ...leads, hasSession: undefined }], ['b', {}]))

@@ -6,7 +6,6 @@
 import { forgetOldest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
 import type { RecoveryOutcome } from '../contract/admin.ts'
 import type { ClusterInput } from '../contract/cluster.ts'
-import { supports } from '../members/feature-support.ts'
 import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
@@ -110,14 +109,9 @@ export class RemoteRecoveries implements Component {
 
   #refusalOf(peer: PeerId): RecoveryOutcome | undefined {
     const member = this.#parts.membership.get(peer)
-    if (member === undefined || isGone(member)) {
-      const text = `${member?.name ?? peer} is not a live member; check the members and ask one that is running`
-      return { reason: 'unreachable', text }
-    }
-    // The release that introduced this feature also introduced these requests.
-    if (supports(member, 'reconfigure')) return undefined
-    const text = `${member.name} runs a release that cannot be asked to recover; call peer.recover() in its own process, or upgrade it`
-    return { reason: 'too-old', text }
+    if (member !== undefined && !isGone(member)) return undefined
+    const text = `${member?.name ?? peer} is not a live member; check the members and ask one that is running`
+    return { reason: 'unreachable', text }
   }
 
   #finish(id: number, outcome: RecoveryOutcome): void {

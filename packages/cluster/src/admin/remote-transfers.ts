@@ -6,7 +6,6 @@
 import type { ElectionEffect, TransferOutcome } from '@quorate/election'
 import { type Instant, type PeerId, RepeatedRequests, type Term } from '@quorate/kernel'
 import type { ClusterInput } from '../contract/cluster.ts'
-import { supports } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -70,14 +69,12 @@ export class RemoteTransfers implements Component {
   }
 
   work(now: Instant): void {
-    const { election, membership, connections } = this.#parts
+    const { election, connections } = this.#parts
     const { leader } = election
     for (const [target, term] of this.#asked.takeDue(now, askEveryMs)) {
       if (leader === undefined) return
       if (leader === target) this.#finish(target, 'handed-over')
       else if (term !== election.term) this.#finish(target, 'interrupted')
-      // The release that introduced this feature also introduced these requests.
-      else if (!supports(membership.get(leader), 'advance')) this.#finish(target, 'not-leader')
       else connections.sendAdmin(leader, { transfer: { target, term } }, now)
     }
   }

@@ -20,7 +20,6 @@ import {
 import { keysPerTurn, SnapshotWriter, type StateEffect } from '@quorate/replicated-state'
 import type { CopyChunk, CopyRange } from '../contract/admin.ts'
 import type { ClusterInput } from '../contract/cluster.ts'
-import { supports } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import { copyReadsBelow } from '../routing/news.ts'
@@ -133,12 +132,7 @@ export class StateCopies implements Component {
   #send(id: number, asked: Asked, now: Instant): void {
     const { membership, connections } = this.#parts
     const { peer, offset, until, scope, isLinearizable } = asked
-    // The release that introduced this feature also introduced these requests.
-    const canAnswer = supports(
-      membership.get(peer),
-      isLinearizable ? 'set-lifetime' : 'zookeeper-2',
-    )
-    if (!canAnswer || now >= until) return this.#finish(id, undefined)
+    if (membership.get(peer) === undefined || now >= until) return this.#finish(id, undefined)
     asked.sendAt = now + askEveryMs
     const request = { copy: this.#wireId(asked), offset, ...(scope && { scope }) }
     connections.sendAdmin(peer, { [isLinearizable ? 'readRequest' : 'copyRequest']: request }, now)

@@ -38,7 +38,7 @@ export class Sightings {
     return Math.max(this.#ownTimeoutMs(), this.#reportedTimeoutMs)
   }
 
-  /** Whether a voter may run release 0.2.0, whose grants to replicas do not end with its listing. */
+  /** Whether a voter runs without `'auto'`, so that its grants to replicas do not end with its listing. */
   get hasVoterWithoutPermits(): boolean {
     return [...this.#voters.values()].some(({ hasPermits }) => !hasPermits)
   }

@@ -71,11 +71,7 @@ export class LateJoiners implements Component {
   }
 }
 
-/**
- * A voter of 0.1.0 ignores the stickiness that a heartbeat asks for, and would elect another leader
- * during a long lease. A cluster that was bootstrapped with `expect` may have such voters. One with a
- * clock epoch has only replicas as voters, and no release with `'auto'` ignores it.
- */
+/** Only a cluster in memory that started automatically, which its clock epoch shows, has such replicas. */
 function allowsLongLease(configuration: Configuration | undefined): boolean {
   if (configuration === undefined || votersHaveDisks(configuration.settings)) return false
   return isClockEpoch(epochOf(configuration))

@@ -32,10 +32,8 @@ export interface Newcomer {
 export function newcomersOf(members: readonly Member[], cluster: string | undefined): Newcomer[] {
   const newcomers: Newcomer[] = []
   for (const { id, status, tags } of members) {
-    const { joinedAt, clusterId, isRetiring, hasBootstrap, isAuto } = decodeTags(tags)
-    // Every peer of 0.2.0 sets `joinedAt`, and its tags do not tell `expect` from no option.
-    const isReplica = hasBootstrap === true || isAuto === true
-    const isCounted = isReplica && !isGone({ status }) && clusterId === cluster && !isRetiring
+    const { joinedAt, clusterId, isRetiring, hasBootstrap } = decodeTags(tags)
+    const isCounted = hasBootstrap && !isGone({ status }) && clusterId === cluster && !isRetiring
     if (isCounted && joinedAt !== undefined && joinedAt !== notJoinedYet) {
       newcomers.push({ id, joinedAt })
     }

@@ -23,7 +23,7 @@ export class PeerFacts {
   isStopping = false
   /** Until when each replica counts as waiting in `ready()` for a vote to move. */
   readonly waitsUntil = new Map<PeerId, Instant>()
-  /** The boot counter of each live member that has drained. An earlier release does not say so afterwards. */
+  /** The boot counter of each live member that has drained. A peer without `movesVotes` does not say so afterwards. */
   readonly #drained = new Map<PeerId, number>()
   readonly #zoneBackoff: ZoneBackoff
   readonly #isAuto: boolean

@@ -10,7 +10,6 @@
 
 import { type Instant, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import { longestElectionTimeoutMs } from '../load/election-timeout.ts'
-import { supports } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
@@ -63,9 +62,7 @@ export class Probation {
     const { voters, seats, settings } = configuration
     if (!(isSwapping || seats === 1) || !votersHaveDisks(settings)) return undefined
     const tagsOf = (peer: PeerId) => decodeTags(membership.get(peer)?.tags ?? new Uint8Array(0))
-    // 0.1.0 ignores the stickiness that a long lease needs, and a learner may become a voter.
-    const peers = [...voters, ...localStatus.learners.filter((one) => membership.get(one))]
-    if (!peers.every((peer) => supports(membership.get(peer), 'reconfigure'))) return undefined
+    if (voters.some((voter) => membership.get(voter) === undefined)) return undefined
     return voters.find((voter) => {
       const { priority, isFull } = tagsOf(voter)
       return priority < tagsOf(id).priority && !isFull && !localStatus.stalled.includes(voter)

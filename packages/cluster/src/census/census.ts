@@ -6,7 +6,7 @@
  * - `'auto'` calls `examine`, which polls the addresses with datagrams and probes the silent ones for
  *   a refused connection. Each finding dates from when it was asked for, so a late answer never looks
  *   newer than it is.
- * - `expect` calls `probe`, which sends no polls, because 0.1.0 does not answer them.
+ * - `expect` calls `probe`, which sends no polls.
  */
 import {
   type Address,

@@ -9,7 +9,6 @@
  */
 
 import type { Instant, PeerId } from '@quorate/kernel'
-import { supports } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 
 export class ProbeSavings {
@@ -33,9 +32,7 @@ export class ProbeSavings {
     return (
       sender === election.leader &&
       state.configuration?.voters.includes(peer) === true &&
-      membership.missedDatagramProbes(sender) === 0 &&
-      // The leaders of earlier releases, which lack this feature, probe every member in its turn only.
-      supports(membership.get(sender), 'reserve')
+      membership.missedDatagramProbes(sender) === 0
     )
   }
 }

@@ -68,8 +68,6 @@ export interface ClusterOptions {
   readonly adoptsSettings?: boolean | undefined
   /** The features that this peer supports. @default all */
   readonly features?: readonly Feature[] | undefined
-  /** @deprecated Has no effect. */
-  readonly shortcuts?: boolean | undefined
   /** How much of the applied log is kept for peers that lag. @default 8,192 entries or 16 MiB */
   readonly compaction?: Compaction | undefined
 }

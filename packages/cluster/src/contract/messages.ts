@@ -52,7 +52,7 @@ export type Sign =
 export type Audience = 'catch-up' | 'plain'
 
 /** `lost` is a gap in either direction, and `unreachable` a long time without any answer. */
-export type DeliveryFailure = 'gone' | 'lost' | 'unreachable' | 'unsupported' | 'overloaded'
+export type DeliveryFailure = 'gone' | 'lost' | 'unreachable' | 'overloaded'
 
 export type MessagesNotice =
   /** A batch. Its sender sends only a window's worth more until it is `taken`. */
@@ -106,13 +106,12 @@ export const releaseBytes = 65_536
 
 /** The bits of the tag `messageBits`. */
 export const messageBits = {
-  /** Its release has messages. */
+  /** Always set, like `readsKept`: a peer of the previous release sends nothing without it. */
   isSupported: 1,
   takesBroadcasts: 2,
   hasBroadcast: 4,
   /** It is leaving, and all receivers that it knows have acknowledged its messages. */
   isSettled: 8,
-  /** Its release drops the kept broadcasts from before its first handler. */
   readsKept: 16,
   /** It has a handler with `catchUp`. @internal */
   catchesUp: 32,

@@ -22,8 +22,8 @@ const stepsPerElectionTimeout = 4
 export interface QuorumWatchOptions {
   readonly clock: Clock
   readonly timing: Pick<Timing, 'electionTimeoutMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'>
-  /** Called when the quorum is lost or regained. The constructor also accepts it as `onChange`. */
-  readonly tell: (isAvailable: boolean) => void
+  /** Called when the quorum is lost or regained. */
+  readonly onChange: (isAvailable: boolean) => void
   /**
    * Resolves once all leader changes known so far have been delivered. If the function is absent or
    * returns undefined, they already have been.
@@ -31,23 +31,16 @@ export interface QuorumWatchOptions {
   readonly heard?: (() => Promise<void> | undefined) | undefined
 }
 
-type CurrentOptions = Omit<QuorumWatchOptions, 'tell'> & {
-  readonly onChange: QuorumWatchOptions['tell']
-}
-
 export class QuorumWatch {
-  readonly #options: Omit<QuorumWatchOptions, 'tell'>
-  readonly #onChange: CurrentOptions['onChange']
+  readonly #options: QuorumWatchOptions
   #status: 'awaited' | 'available' | 'lost' = 'awaited'
   #disarm: (() => void) | undefined
   #isLeaderless = true
   #hasDiskSpace = true
   #endLeaderlessWait: (() => void) | undefined
 
-  constructor(options: CurrentOptions | QuorumWatchOptions) {
+  constructor(options: QuorumWatchOptions) {
     this.#options = options
-    this.#onChange = (isAvailable) =>
-      'tell' in options ? options.tell(isAvailable) : options.onChange(isAvailable)
   }
 
   get isAvailable(): boolean {
@@ -140,7 +133,7 @@ export class QuorumWatch {
     this.#disarm = undefined
     const isRegained = this.#status === 'lost'
     this.#status = 'available'
-    if (isRegained) this.#onChange(true)
+    if (isRegained) this.#options.onChange(true)
   }
 
   stop(): void {
@@ -157,7 +150,7 @@ export class QuorumWatch {
       if (clock.now() - at > timing.electionTimeoutMs) return this.#arm(timing.electionTimeoutMs)
       this.#disarm = undefined
       this.#status = 'lost'
-      this.#onChange(false)
+      this.#options.onChange(false)
     })
   }
 }

@@ -2,8 +2,7 @@
  * Finds voters that answer heartbeats but store nothing new, so that they count as missing. Nothing
  * that decides safety depends on this.
  *
- * The leader watches its followers, whatever their release. A follower also watches itself, because
- * a leader of 0.3.0 or earlier does not, and never resends entries that the follower has lost.
+ * The leader watches its followers, and a follower watches whether the leader's entries fit its log.
  * Both gossip their findings in their tags.
  *
  * Any progress ends a stall, however little. The watch counts its own checks and not the time, so
@@ -103,7 +102,7 @@ export class StallWatch implements Component {
     context.mark('replication-stalled')
     this.#warn(
       peer === id
-        ? `for ${this.#stallMs} ms the leader has sent only entries that do not continue this peer's log; run \`quorate doctor\`, which tells whether this peer's disk went back in time; a leader of 0.3.0 or earlier does not resend lost entries, so if it is one, restart the leader or transfer its leadership`
+        ? `for ${this.#stallMs} ms the leader has sent only entries that do not continue this peer's log; run \`quorate doctor\`, which tells whether this peer's disk went back in time`
         : `the voter ${this.#nameOf(peer)} has stored no new entries for ${this.#stallMs} ms, and counts as missing; ${this.#adviceFor(peer)}`,
     )
   }

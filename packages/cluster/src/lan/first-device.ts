@@ -41,7 +41,7 @@ export class FirstDevice implements Component, RejoinRule {
     this.#runningTime = runningTime
     const known = StoredDevices.decode(stored?.values.get(valueName) ?? new Uint8Array(0))
     this.hasHadSeveral = known.several
-    // A higher term shows that an earlier release has led since, and noted neither time nor devices.
+    // A higher term shows that a run without `host: 'lan'` has led since, and noted neither time nor devices.
     if ((known.aloneIn ?? -1) >= parts.election.term) this.#aloneIn = known.aloneIn
     // Without storage, a peer that yields would lose its data.
     this.#mayFound = storage.isDurable && parts.state.configuration === undefined

@@ -1,4 +1,4 @@
-/** Sends census polls to some members, with growing pauses. Every release since 0.2.0 answers them. */
+/** Sends census polls to some members, with growing pauses. */
 import { type Address, type Instant, isDue } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 

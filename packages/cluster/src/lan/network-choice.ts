@@ -2,7 +2,7 @@
  * Searches all networks of the machine while a peer with `host: 'lan'` has no leader, or leads no
  * other member, and moves the peer where `nextNetwork` says.
  *
- * The question is a poll of the census with a blank status. Every release since 0.2.0 answers it,
+ * The question is a poll of the census with a blank status. Every peer answers it,
  * and remembers nothing of it. The `quorate` command does not answer.
  */
 import { type Instant, isDue, type Ports, type SearchedNetwork } from '@quorate/kernel'

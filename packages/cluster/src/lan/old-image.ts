@@ -138,7 +138,7 @@ export class OldImage implements Component, RejoinRule {
     if (!isDue(this.#listenAt, now)) return
     // Counts steps instead of elapsed time, because a stalled process hears no answer.
     this.#listenedMs += listeningStepMs
-    // Another voter that has not answered is suspicious. But 0.1.0 never answers, so the wait ends.
+    // Another voter that has not answered is suspicious. But it may be cut off, so the wait ends.
     const isInDoubt = this.#polls.members.some(({ tags }) => decodeTags(tags).isVoter)
     const isOver = this.#listenedMs >= (isInDoubt ? safetyPeriodOf(this.#parts.timing) : 0)
     this.#listenAt = isOver && this.#listenedMs >= answerTimeMs ? undefined : now + listeningStepMs
@@ -158,7 +158,6 @@ export class OldImage implements Component, RejoinRule {
     context.to('state', { type: 'give-up-session' })
     context.mark('old-image-found') // A member has shown that this peer's data is an old copy.
     context.statusChanged()
-    // The `quorate status` of 0.7.0 and earlier recognizes a peer that holds back by the words `quorate recover`.
     this.waitReason =
       `this peer has started from an old copy of its storage, because ${membership.get(peer)?.name ?? peer} ` +
       `knows of ${what}; it takes no part, and rejoins with a new identity once the others have a ` +

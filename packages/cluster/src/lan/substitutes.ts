@@ -37,7 +37,7 @@ export function deviceOf({ id, name, tags }: Member): Device {
   return { id, name, ...(hostDigest && { hostDigest }) }
 }
 
-/** A voter of an earlier release gossips no host name, but its default name has one. */
+/** A stored hint may have no host name, but a default name has one. */
 function hostOf({ name, hostDigest }: Device): number {
   return hostDigest ?? digestOfId(name.replace(/-\w{6}$/, ''))
 }

@@ -65,7 +65,7 @@ export class SurvivorRule implements RejoinRule {
     if (!this.#mayBeRecovered(leader.cluster, leader.epoch) || this.#recoveries.isAsking) return
     const inherited = inheritedOf(leader.settings)
     const ends = inherited.filter(({ cluster }) => cluster === localStatus.clusterId)
-    // An earlier release records nothing, so only an operator can tell whose recovery that is.
+    // If the recovery recorded nothing, only an operator can tell whose recovery that is.
     if (ends.length === 0 && inherited.length > 0) return
     // One leader wrote all entries of a term, so a log with a later one has the earlier ones too.
     const { last } = state.log

@@ -134,8 +134,7 @@ export class Broadcasts {
     const { broadcastsSeen } = run
     if (broadcastsSeen === count) return
     this.#trim(now)
-    const member = this.#parts.membership.get(peer)
-    const readsKept = member ? (bitsOf(member) & messageBits.readsKept) !== 0 : run.hasHandler
+    const readsKept = this.#parts.membership.get(peer) !== undefined || run.hasHandler
     const { old } = this.#kept
     if (broadcastsSeen < old.count) run.skipBroadcast(old.at)
     for (let number = Math.max(broadcastsSeen, old.count) + 1; number <= count; number++) {

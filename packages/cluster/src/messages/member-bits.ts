@@ -2,7 +2,7 @@ import type { Member } from '@quorate/membership'
 import { messageBits } from '../contract/messages.ts'
 import { decodeTags } from '../wire/tags.ts'
 
-/** The `messageBits` that a member has published; 0 for a release without messages. */
+/** The `messageBits` that a member has published. */
 export function bitsOf(member: Member): number {
   return decodeTags(member.tags).messageBits ?? 0
 }

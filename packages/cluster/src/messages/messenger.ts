@@ -269,7 +269,6 @@ export class Messenger implements Component {
       const isNew = this.#channels.get(to)?.mayBeNew(now)
       if (member === undefined ? !isNew : isGone(member)) return refuse('gone')
       if (member !== undefined && !localStatus.canLinkTo(member)) return refuse('unreachable')
-      if (member !== undefined && bitsOf(member) === 0) return refuse('unsupported')
     }
     const channel = this.#channelTo(to)
     const { run } = channel

@@ -109,11 +109,7 @@ function toleratesInMemory(
   const possible = [...upToOwn, ...unmet.map((id) => ({ id, joinedAt: 0 }))]
   const size = attainableVoters(targetVoters, eligible.length + unmet.length)
   const since = (wanted.required.at(-1) ?? neededVoters(possible, size).at(-1))?.joinedAt
-  // A leader of 0.1.0 does not move votes.
-  const areCurrent = eligible.every(
-    (one) => !voters.includes(one.id) || one.featureBits !== undefined,
-  )
-  if (since === undefined || !areCurrent) return true
+  if (since === undefined) return true
   // Votes may have moved on to later newcomers, which serve as well.
   const voting = newcomers.filter((one) => one.joinedAt >= since && staying.includes(one.id))
   return voting.length >= majority(voters.length)

@@ -108,9 +108,9 @@ export class VoteWait implements Component {
     else if (leader === id) this.#onReply(this.#heard.answer(id, askHeard, now), now)
     else if (this.#peers.tagsOf(leader).reportsHeard)
       connections.sendAdmin(leader, { askHeard }, now)
-    // A leader of 0.7.0 or earlier does not answer. By now, membership has missed a silent voter.
+    // A leader without `reportsHeard` does not answer. By now, membership has missed a silent voter.
     else if (now >= (this.#joinedAt ?? now) + safetyPeriodOf(timing)) this.#judge(undefined, now)
-    // Only time in which a vote could have moved counts. A leader of an earlier release is never pressed.
+    // Only time in which a vote could have moved counts. A leader without `movesVotes` is never pressed.
     const periods = maxIdlePeriods + (this.#leaderMovesVotes ? 0 : maxKeptPeriods)
     if (!load.isSettling) this.#idleShare += intervalMs / (periods * safetyPeriodOf(timing))
   }
@@ -163,7 +163,7 @@ export class VoteWait implements Component {
     return Math.min(seats, voters.length + candidates.length) >= fewestTolerant ? candidates : []
   }
 
-  /** A leader of an earlier release would not replace a voter that still runs. Unknown tags have no boot counter. */
+  /** A leader without `movesVotes` would not replace a voter that still runs. Unknown tags have no boot counter. */
   get #leaderMovesVotes(): boolean {
     const { id, election } = this.#parts
     const { movesVotes = false, boot } = this.#peers.tagsOf(election.leader ?? id)

@@ -6,7 +6,6 @@ import type { Instant, PeerId } from '@quorate/kernel'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { answersReports } from './release.ts'
 
 /** A probe counts as missed if it has no answer when the next one is sent, at least this much later. */
 const minIntervalMs = 500
@@ -38,7 +37,6 @@ export class LinkProbes implements Component {
       if (member?.status !== 'alive') continue
       // Frames replace most pings of a linked peer, so the last test of UDP may be seconds old.
       context.to('membership', { type: 'silent', peer })
-      if (!answersReports(member)) continue
       this.#unanswered.set(peer, (before.get(peer) ?? 0) + 1)
       connections.sendAdminDirectly(peer, { linkProbe: { isAnswer: false } }, now)
     }

@@ -1,6 +1,6 @@
 /**
  * Asks every live member for its report. It needs no leader and no log. A request is repeated until
- * the member answers or the time is up. Peers of earlier releases are sent nothing.
+ * the member answers or the time is up.
  */
 import { earliest, type Instant, type PeerId, RepeatedRequests } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
@@ -11,7 +11,6 @@ import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { ReportReply } from '../wire/generated/admin.js'
 import { decodeReport, type PeerReport, type Report } from '../wire/report.ts'
-import { answersReports } from './release.ts'
 
 const askEveryMs = 100
 
@@ -49,7 +48,7 @@ export class ReportRequests implements Component {
     const isWanted = (member: Member) => !isGone(member) && member.id === (only ?? member.id)
     const members = this.#parts.membership.members().filter(isWanted)
     const outcomes = new Map(members.map((one) => [one.id, this.#unasked(one, probesLinks, now)]))
-    const asked = members.filter((one) => one.id !== this.#parts.id && answersReports(one))
+    const asked = members.filter((one) => one.id !== this.#parts.id)
     const reached = asked.filter((one) => !isPassive || connections.isDirect(one.id))
     const awaited = new Set(reached.map((one) => one.id))
     const times = { startedAt: now, until: now + timeoutMs }
@@ -107,7 +106,7 @@ export class ReportRequests implements Component {
     if (peer.id === this.#parts.id) {
       return { peer, report: this.#ownReport(probesLinks, now), roundTripMs: 0, clockOffsetMs: 0 }
     }
-    return { peer, report: undefined, reason: answersReports(member) ? 'no-answer' : 'too-old' }
+    return { peer, report: undefined, reason: 'no-answer' }
   }
 
   /** A peer that has deferred its log gets no heartbeats, so the leader's own report stands for one. */

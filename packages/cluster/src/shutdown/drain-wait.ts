@@ -63,21 +63,13 @@ export class DrainWait {
    */
   #isNeeded(): boolean {
     const { id, state } = this.#parts
-    const unreliable = this.#hasSeenDrain ? this.#unreliableVoters() : []
+    const unreliable = this.#hasSeenDrain ? missingVoters(this.#parts) : []
     const stays = (voter: PeerId) =>
       voter !== id && this.#hasSession(voter) && !unreliable.includes(voter)
     // An uncommitted change may be undone, or may make this peer a voter.
     return [state.committedVoters, state.configuration?.voters ?? []].some(
       (voters) => voters.includes(id) && voters.filter(stays).length < majority(voters.length),
     )
-  }
-
-  /** Missing voters, and those of 0.3.0 or earlier, which may be about to stop without waiting. */
-  #unreliableVoters(): readonly PeerId[] {
-    const earlier = this.#parts.membership
-      .members()
-      .filter(({ tags }) => decodeTags(tags).awaitsDrains !== true)
-    return [...missingVoters(this.#parts), ...earlier.map(({ id }) => id)]
   }
 
   #hasSession(peer: PeerId): boolean {

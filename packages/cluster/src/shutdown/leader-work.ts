@@ -67,7 +67,7 @@ export class LeaderWork implements Component {
   intercept(input: ElectionInput, now: Instant): readonly ElectionEffect[] | undefined {
     if (input.type === 'transfer') return this.#onTransfer(input.to, now)
     if (input.type !== 'message' || input.message.type !== 'prepare') return undefined
-    // The leader may run an earlier release, or may not have heard of the drain yet.
+    // The leader may not have heard of the drain yet.
     if (!this.#parts.localStatus.declinesLeadership || !this.#hasStayingVoter()) return undefined
     const message = { type: 'prepared', term: input.message.term, isReady: false } as const
     return [{ type: 'send', to: input.from, message }]

@@ -12,7 +12,7 @@ export function awaitsVoteMove(parts: ClusterParts, autopilot: Autopilot, now: I
   const { id, state, election } = parts
   const { peers, hasGrown } = autopilot
   const { voters: latest = [], seats = 0 } = state.configuration ?? {}
-  // A leader of an earlier release does not replace a voter that still runs.
+  // A leader without `movesVotes` does not replace a voter that still runs.
   const mayMove = peers.movesVotes && peers.tagsOf(election.leader ?? id).movesVotes === true
   if (!mayMove || seats < fewestTolerant) return false
   const isNeededIn = (ids: readonly PeerId[]) => {

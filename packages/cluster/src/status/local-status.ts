@@ -1,7 +1,6 @@
 /**
  * This peer's status: outside any cluster, waiting to bootstrap, or a voter or learner in a
  * cluster. The status determines the tags that it gossips and the peers it keeps links to.
- * `Cluster.localStatus` is public, so it keeps the methods that other files of this folder implement.
  */
 import type { PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
@@ -137,16 +136,6 @@ export class LocalStatus {
     }))
   }
 
-  /** @deprecated Use `bootstrapInputs`. This is its name and its result in 0.1.0. */
-  foundings(
-    members: readonly Member[],
-  ): { room: 'founding'; input: { type: 'heard-founded'; foundingId: string } }[] {
-    return [...clustersOf(this.#self, members).keys()].map((foundingId) => ({
-      room: 'founding',
-      input: { type: 'heard-founded', foundingId },
-    }))
-  }
-
   conflict(members: readonly Member[]): string | undefined {
     return this.#conflicts.next(this.#self, members, this.mayRejoin)
   }
@@ -156,11 +145,6 @@ export class LocalStatus {
     return members.some(
       (one) => one.id !== this.#self.id && !isGone(one) && !isForeign(this.#self, one),
     )
-  }
-
-  /** Another name for `hasReachableMember`. */
-  canMeetAnybody(members: readonly Member[]): boolean {
-    return this.hasReachableMember(members)
   }
 
   newForeign(members: readonly Member[]): NotAdmitted[] {
@@ -213,11 +197,6 @@ export class LocalStatus {
   hasBootstrapPeers(members: readonly Member[]): boolean {
     const expect = this.#self.expect ?? 1
     return expect > 1 && this.candidates(members).peers.length >= expect
-  }
-
-  /** @deprecated Use `hasBootstrapPeers`. This is its name in 0.1.0. */
-  hasFounders(members: readonly Member[]): boolean {
-    return this.hasBootstrapPeers(members)
   }
 
   /** The priorities that the voters gossip; 0 for voters that membership does not know. */

@@ -22,7 +22,7 @@ export interface CensusMessage {
   /** The id of the cluster that an operator has chosen to keep. */
   readonly kept?: string | undefined
   readonly status: ReplicaStatus
-  /** Only from a peer with `host: 'lan'`, since 0.6.0. */
+  /** Only from a peer with `host: 'lan'`. */
   readonly device?: Device | undefined
 }
 

@@ -5,7 +5,7 @@ import { LeaderCheck } from './generated/rejoin.js'
 
 /**
  * The first byte of a new kind must be free here, and below 8. Such a byte is no valid protobuf tag,
- * so an earlier release drops the datagram as malformed. A membership packet begins with the tag 8,
+ * so a peer that does not know the kind drops the datagram as malformed. A membership packet begins with the tag 8,
  * and an encrypted datagram with 0x51.
  */
 export const datagramKinds = {

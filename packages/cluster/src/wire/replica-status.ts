@@ -10,7 +10,6 @@ export interface ClusterName {
 /** Whether a cluster has keys that are not ephemeral. A follower without any may only be behind. */
 export type Contents = 'data' | 'none' | 'unknown'
 
-/** Release 0.2.0 sends none of the fields after `sessionTimeoutMs`. They are then 0, false or `data`. */
 export interface ReplicaStatus {
   readonly id: PeerId
   /** The cluster that its log belongs to; undefined without a log. */
@@ -35,7 +34,7 @@ export interface ReplicaStatus {
   readonly isAnchor: boolean
   /** For how much longer its cluster may grant without raising the epoch; see `EpochFence`. */
   readonly epochValidMs: number
-  /** The epoch of the empty bootstrap that its data descends from; 0 if that was before 0.3.0. */
+  /** The epoch of the empty bootstrap that its data descends from; 0 if its log does not say. */
   readonly firstEpoch: number
   readonly contents: Contents
 }

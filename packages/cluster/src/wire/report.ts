@@ -16,8 +16,8 @@ export type PeerReport = { readonly peer: Pick<Member, 'id' | 'name' | 'address'
     }
   | {
       readonly report: undefined
-      /** `too-old`: it runs a release before 0.3.0. `unreadable`: its answer was not a report. */
-      readonly reason: 'too-old' | 'no-answer' | 'unreadable'
+      /** `unreadable`: its answer was not a report. */
+      readonly reason: 'no-answer' | 'unreadable'
     }
 )
 
@@ -28,7 +28,7 @@ export interface Report {
   /** Its option `zone`. Absent if it has none. */
   readonly zone?: string
   /**
-   * Its option `bootstrap.expect`. Absent if it has none, and before 0.10.0.
+   * Its option `bootstrap.expect`. Absent if it has none.
    *
    * @internal
    */
@@ -53,13 +53,13 @@ export interface Report {
   readonly hasDisks: boolean | undefined
   readonly storage: (typeof storages)[number]
   readonly store: { readonly keys: number; readonly bytes: number; readonly maxBytes: number }
-  /** Whether its own session is valid. Undefined before 0.4.0. */
+  /** Whether its own session is valid. */
   readonly hasSession?: boolean | undefined
-  /** Whether a restore or an import has begun and not finished. Undefined before 0.4.0. */
+  /** Whether a restore or an import has begun and not finished. */
   readonly isRestoring?: boolean | undefined
   /** What `bootstrap: 'auto'` is waiting for; undefined if nothing. */
   readonly waitReason: string | undefined
-  /** @internal Whether it neither votes nor leads, because its data is in doubt. Undefined before 0.8.0. */
+  /** @internal Whether it neither votes nor leads, because its data is in doubt. */
   readonly isHeldBack?: boolean | undefined
   /** The peers whose messages it drops because a disk went back in time. Undefined if there is none. */
   readonly refusals?: readonly ReportedRefusal[] | undefined

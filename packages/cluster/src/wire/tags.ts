@@ -37,15 +37,17 @@ export interface Tags {
   readonly isLost: boolean
   /** Its boot counter. Identifies the process run that the other tags and the address belong to. */
   readonly boot: number
+  /** The version of Quorate that it runs; absent if its release does not say. */
+  readonly release?: string
   /** About how long its disk writes take; absent if they are not slow. */
   readonly slowSyncMs?: number
   /** The features that it supports, as `featureBits` encodes them; absent if there are none. */
   readonly featureBits?: number
-  /** A sum of `messageBits`; absent in a release without messages. */
+  /** A sum of `messageBits`. */
   readonly messageBits?: number
   /** Whether it runs with `bootstrap: 'auto'`. */
   readonly isAuto?: boolean
-  /** Whether it is such a replica and leads only with a `LeadPermit`. Those of 0.2.0 have none. */
+  /** Whether it is such a replica and leads only with a `LeadPermit`. */
   readonly hasPermits?: boolean
   /** Whether it never votes. */
   readonly isObserver?: boolean
@@ -53,7 +55,7 @@ export interface Tags {
   readonly reconfiguredTimeoutMs?: number
   /** The log index at which it recently joined an in-memory cluster, or `notJoinedYet`. */
   readonly joinedAt?: number
-  /** Whether it has a `bootstrap` option. Set only with `joinedAt`, and never by 0.2.0. */
+  /** Whether it has a `bootstrap` option. Set only with `joinedAt`. */
   readonly hasBootstrap?: boolean
   /** The `digestOfId` of the peers that it finds stalled; absent if there are none. */
   readonly stalled?: readonly number[]
@@ -61,10 +63,8 @@ export interface Tags {
   readonly isDraining?: boolean
   /** Whether its drain has ended its work for the leader, so that another voter should lead. */
   readonly declinesLeadership?: boolean
-  /** Its work for the leader, which is `stranded` if it runs nowhere. Absent before 0.7.0. */
+  /** Its work for the leader, which is `stranded` if it runs nowhere. */
   readonly leaderWork?: (typeof leaderWorks)[number]
-  /** Whether it stays for the drains of others when it stops. Those of 0.3.0 and earlier do not. */
-  readonly awaitsDrains?: boolean
   /** Whether it may take a live voter's place if its priority is the highest. */
   readonly claimsVote?: boolean
   /** For how long at least its main thread has not answered its worker thread; absent if it answers. */
@@ -154,10 +154,11 @@ export function encodeTags(tags: Tags): Uint8Array {
     quic: tags.transport === 'quic',
     priority: tags.priority,
     recoveries: tags.epoch - 1,
-    full: tags.isFull || tags.isObserver === true,
+    full: tags.isFull,
     forwarded: tags.isForwarded,
     lost: tags.isLost,
     boot: tags.boot,
+    release: encodeRelease(tags.release),
     slowSyncMs: tags.slowSyncMs ?? 0,
     features: tags.featureBits ?? 0,
     messages: tags.messageBits ?? 0,
@@ -170,7 +171,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     draining: tags.isDraining === true,
     declinesLeadership: tags.declinesLeadership === true,
     leaderWork: leaderWorks.indexOf(tags.leaderWork),
-    awaitsDrains: tags.awaitsDrains === true,
+    awaitsDrains: true,
     claimsVote: tags.claimsVote === true,
     mainBlockedSeconds: tags.mainBlockedSeconds ?? 0,
     readsLastFrames: tags.readsLastFrames === true,
@@ -221,6 +222,7 @@ function read(bytes: Uint8Array): Tags {
       isForwarded: wire.forwarded,
       isLost: wire.lost,
       boot: wire.boot,
+      ...(wire.release > 0 && { release: decodeRelease(wire.release) }),
       ...(wire.slowSyncMs > 0 && { slowSyncMs: wire.slowSyncMs }),
       ...(wire.features > 0 && { featureBits: wire.features }),
       ...(wire.messages > 0 && { messageBits: wire.messages }),
@@ -232,7 +234,6 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.draining && { isDraining: true }),
       ...(wire.declinesLeadership && { declinesLeadership: true }),
       ...(wire.leaderWork > 0 && { leaderWork: leaderWorks[wire.leaderWork] }),
-      ...(wire.awaitsDrains && { awaitsDrains: true }),
       ...(wire.claimsVote && { claimsVote: true }),
       ...(wire.mainBlockedSeconds > 0 && { mainBlockedSeconds: wire.mainBlockedSeconds }),
       ...(wire.readsLastFrames && { readsLastFrames: true }),
@@ -269,6 +270,15 @@ function fnv1a(text: string): number {
   let hash = 0x811c9dc5
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193)
   return hash >>> 0
+}
+
+/** Three decimal digits for each part of the version. A suffix such as `-rc.1` is dropped. */
+function encodeRelease(release = '0'): number {
+  return release.split('.', 3).reduce((sum, part) => sum * 1_000 + Number.parseInt(part, 10), 0)
+}
+
+function decodeRelease(number: number): string {
+  return [1_000_000, 1_000, 1].map((unit) => Math.floor(number / unit) % 1_000).join('.')
 }
 
 function encodeDigests(digests: readonly number[]): Uint8Array<ArrayBuffer> {

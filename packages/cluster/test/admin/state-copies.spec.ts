@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
-import { features, Replica, SnapshotReader } from '@quorate/replicated-state'
+import { Replica, SnapshotReader } from '@quorate/replicated-state'
 import { maxScopeNodes } from '../../src/admin/copy-scope.ts'
 import {
   copyIdleMs,
@@ -10,7 +10,6 @@ import {
   StateCopies,
 } from '../../src/admin/state-copies.ts'
 import type { CopyChunk, CopyRange } from '../../src/contract/admin.ts'
-import { featureBits } from '../../src/members/feature-support.ts'
 import { AdminMessage } from '../../src/wire/generated/admin.js'
 import { memberWith } from '../builder.ts'
 
@@ -43,11 +42,7 @@ function filled() {
   return { replica, set }
 }
 
-function side(
-  replica: Replica,
-  supported = featureBits(features),
-  holdsUntil = Number.POSITIVE_INFINITY,
-) {
+function side(replica: Replica, holdsUntil = Number.POSITIVE_INFINITY) {
   const sent: AdminMessage[] = []
   const answers: (CopyChunk | undefined)[] = []
   const reads = new Set<number>()
@@ -55,7 +50,7 @@ function side(
   const copies = new StateCopies(
     {
       timing: lanTiming,
-      membership: { get: () => memberWith('b', { featureBits: supported }) },
+      membership: { get: () => memberWith('b', {}) },
       auto: { holdsUntil },
       state: { session: { isAlive: () => true }, replica, appliedIndex: index, commitIndex: index },
       connections: {
@@ -142,11 +137,6 @@ describe('StateCopies', () => {
     assert.ok(sent.length > 1)
     assert.deepEqual(answers, [undefined])
   })
-
-  it('sends nothing to an earlier release', () => {
-    const { ask, answers } = side(new Replica(), featureBits(['reconfigure']))
-    assert.deepEqual([ask(0), answers], [[], [undefined]])
-  })
 })
 
 describe('StateCopies, for some of the keys', () => {
@@ -200,7 +190,7 @@ describe('StateCopies, for some of the keys', () => {
   })
 
   it('is refused once a replacement may be running, even if the session is alive', () => {
-    const server = side(filled().replica, undefined, 10)
+    const server = side(filled().replica, 10)
     const isServedAt = (now: number) => {
       server.receive(side(new Replica()).ask(0, now, reading('key', '/key/0')))
       server.copies.onState({ type: 'readable', id: [...server.reads].at(-1)! }, now)
@@ -229,12 +219,5 @@ describe('StateCopies, for some of the keys', () => {
     assert.ok(server.sent[0]?.copyReply?.index)
     server.copies.work(copyIdleMs)
     assert.deepEqual([server.reads.size, server.copies.deadline()], [0, undefined])
-  })
-
-  it('gives up at once on an earlier release, and sends nothing that one would answer', () => {
-    const earlier = side(new Replica(), featureBits(features.slice(0, 9)))
-    assert.deepEqual([earlier.ask(0, 1, reading('key', '/a')), earlier.answers], [[], [undefined]])
-    const requests = side(new Replica()).ask(0, 1, reading('key', '/a'))
-    assert.deepEqual(requests.flatMap(Object.keys), ['readRequest'])
   })
 })

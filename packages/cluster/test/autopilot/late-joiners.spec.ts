@@ -34,7 +34,7 @@ describe('the long lease', () => {
     assert.deepEqual(inputsAfterJoining(6_000, automatic, true), [])
   })
 
-  it('is not taken in a cluster from `expect`, whose voters of 0.1.0 would not honour it', () => {
+  it('is not taken in a cluster from `expect`', () => {
     assert.deepEqual(inputsAfterJoining(6_000, 1), [])
   })
 })

@@ -17,7 +17,7 @@ function member(status: MemberStatus, at: Address = address): Member {
 /** A guard with its census. `update` and `suspend` are whole steps, and return their probe effects. */
 function newGuard() {
   const effects: Parameters<CensusOptions['probe']>[0][] = []
-  const poll = () => assert.fail('0.1.0 does not answer polls')
+  const poll = () => assert.fail('`expect` sends no polls')
   const census = new Census({ timing: lanTiming, poll, probe: (effect) => effects.push(effect) })
   const guard = new BootstrapGuard({ address: own, cluster: 'test', timing: lanTiming, census })
   const endStep = (now: number) => {

@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict'
-import { type Feature, features } from '@quorate/replicated-state'
 import { ProbeSavings } from '../../src/connections/probe-savings.ts'
-import { featureBits } from '../../src/members/feature-support.ts'
-import { memberWith, partsWith } from '../builder.ts'
+import { partsWith } from '../builder.ts'
 
 const configuration = { voters: ['a', 'b', 'c'] }
 
@@ -15,15 +13,10 @@ function savingsOf(parts: object) {
 }
 
 /** Whether a frame replaces the probe of `next`, at a follower of `b`. */
-function vouches(
-  from: string,
-  next: string,
-  { missed = 0, supported = features as readonly Feature[] } = {},
-): boolean {
+function vouches(from: string, next: string, { missed = 0 } = {}): boolean {
   const membership = {
     skippableProbe: () => next,
     missedDatagramProbes: () => missed,
-    get: (id) => memberWith(id, { featureBits: featureBits(supported) }),
   }
   const { savings, inputs } = savingsOf({ membership, election: { leader: 'b' } })
   savings.onFrame(from, 0)
@@ -32,11 +25,8 @@ function vouches(
 }
 
 describe('a frame', () => {
-  const ofEarlierRelease = features.slice(0, features.indexOf('zookeeper-2') + 1)
-
-  it('replaces the probe of its sender, whatever its role or release', () => {
+  it('replaces the probe of its sender, whatever its role', () => {
     assert.ok(vouches('learner', 'learner'))
-    assert.ok(vouches('b', 'b', { supported: ofEarlierRelease }))
   })
 
   it('from the leader replaces the probe of another voter, but not of a learner', () => {
@@ -49,7 +39,6 @@ describe('a frame', () => {
   })
 
   it('stands for no other voter if the leader would not report its silence', () => {
-    assert.ok(!vouches('b', 'c', { supported: ofEarlierRelease }))
     assert.ok(!vouches('b', 'c', { missed: 1 }))
   })
 })

@@ -32,7 +32,7 @@ function setUp(heard?: () => Promise<void> | undefined, safetyPeriodMs?: number)
   const reported: boolean[] = []
   const report = (isAvailable: boolean) => void reported.push(isAvailable)
   const timing = { electionTimeoutMs, sessionTimeoutMs, safetyPeriodMs }
-  const watch = new QuorumWatch({ clock, timing, tell: report, heard })
+  const watch = new QuorumWatch({ clock, timing, onChange: report, heard })
   return { watch, pass, stall, told: reported, timers }
 }
 

@@ -56,7 +56,6 @@ function find({
       isForwarded: false,
       boot: 1,
       joinedAt: shown.joined?.[id] ?? 0,
-      featureBits: 1,
       hasBootstrap: !shown.joiners?.includes(id),
       isAuto: isClockEpoch(epoch) && !shown.joiners?.includes(id),
     })

@@ -66,7 +66,7 @@ describe('a replica on an empty disk', () => {
     assert.equal(replica.deadline(), undefined)
   })
 
-  it('does not count a voter of an earlier release after its drain, until it has restarted', () => {
+  it('does not count a voter without `movesVotes` after its drain, until it has restarted', () => {
     const { replica, peers, reply } = joined({ reportsHeard: true })
     peers.onMember(memberWith('c', { isDraining: true, boot: 1 }), 0)
     reply('b', { configurationIndex: 7, voters: ['b', 'c', 'd'] })
@@ -83,7 +83,7 @@ describe('a replica on an empty disk', () => {
     assert.notEqual(replica.reason, undefined)
   })
 
-  it('watches the voters itself for a safety period under a leader of an earlier release', () => {
+  it('watches the voters itself for a safety period under a leader without `movesVotes`', () => {
     const { replica, sent } = joined()
     replica.work(4_700)
     assert.notEqual(replica.reason, undefined)
@@ -152,7 +152,7 @@ describe('a replica that waits for a vote that does not move', () => {
     assert.equal(runUntil(300), 210)
   })
 
-  it('gives a leader of an earlier release ten minutes more, and its upgraded successor the rest', () => {
+  it('gives a leader without `movesVotes` ten minutes more, and its upgraded successor the rest', () => {
     assert.equal(waiting({}).runUntil(1_000), 620)
     const { runUntil, members } = waiting({})
     runUntil(310)
@@ -170,7 +170,7 @@ describe('a replica that restarts', () => {
     assert.equal(voter.replica.reason, undefined)
   })
 
-  it('waits under a leader of an earlier release only if it was waiting before', () => {
+  it('waits under a leader without `movesVotes` only if it was waiting before', () => {
     const stored = { values: new Map([['awaits-voters', Uint8Array.of(1)]]) }
     assert.equal(joined({ reportsHeard: true }, { hasLog: true }).replica.reason, undefined)
     const waiting = joined({ reportsHeard: true }, { hasLog: true, stored })
@@ -185,7 +185,7 @@ describe('a learner beside five voters, of which one is missing', () => {
     return replica.reason
   }
 
-  it('waits for that vote, unless the leader is of an earlier release', () => {
+  it('waits for that vote, unless the leader is without `movesVotes`', () => {
     assert.match(reasonUnder({ reportsHeard: true, movesVotes: true }), /1 of 5 voters .*: f;/)
     assert.equal(reasonUnder({ reportsHeard: true }), undefined)
   })

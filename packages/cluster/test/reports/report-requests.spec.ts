@@ -1,6 +1,4 @@
 import assert from 'node:assert/strict'
-import { features } from '@quorate/replicated-state'
-import { featureBits } from '../../src/members/feature-support.ts'
 import { ReportRequests } from '../../src/reports/report-requests.ts'
 import { decodeTags, encodeTags } from '../../src/wire/tags.ts'
 
@@ -8,7 +6,6 @@ describe('a passive request for reports', () => {
   it('asks a silent peer once, and a peer without a direct link never', () => {
     const tags = encodeTags({
       ...decodeTags(new Uint8Array(0)),
-      featureBits: featureBits(features),
     })
     const members = ['linked', 'unlinked'].map((id) => ({ id, status: 'alive', tags }))
     const [sent, notices] = [[], []]

@@ -5,7 +5,7 @@ import { memberWith, partsWith } from '../builder.ts'
 
 /** The wait of voter a, while the voters b and c have sessions and these tags. */
 function waitBeside(others: Record<'b' | 'c', Partial<Tags>>): DrainWait {
-  const usual = { clusterId: 'f'.repeat(32), awaitsDrains: true }
+  const usual = { clusterId: 'f'.repeat(32) }
   const members = Object.entries({ a: {}, ...others }).map(([id, tags]) =>
     memberWith(id, { ...usual, ...tags }),
   )
@@ -30,16 +30,15 @@ describe('a stopping voter beside a draining one', () => {
     assert.equal(waitBeside({ b: {}, c }).neededUntil(0), undefined)
   })
 
-  it('stays if the third voter cannot write, or is of a release that does not wait', () => {
-    for (const b of [{ isFull: true }, { awaitsDrains: false }]) {
-      assert.equal(waitBeside({ b, c }).neededUntil(0), 20_000)
-      assert.equal(waitBeside({ b, c }).neededUntil(20_000), undefined)
-      assert.equal(waitBeside({ b, c: {} }).neededUntil(0), undefined, 'no peer drains')
-    }
+  it('stays if the third voter cannot write', () => {
+    const b = { isFull: true }
+    assert.equal(waitBeside({ b, c }).neededUntil(0), 20_000)
+    assert.equal(waitBeside({ b, c }).neededUntil(20_000), undefined)
+    assert.equal(waitBeside({ b, c: {} }).neededUntil(0), undefined, 'no peer drains')
   })
 
   it('ignores a drain in another cluster of the same name', () => {
     const other = { ...c, clusterId: 'e'.repeat(32) }
-    assert.equal(waitBeside({ b: { awaitsDrains: false }, c: other }).neededUntil(0), undefined)
+    assert.equal(waitBeside({ b: { isFull: true }, c: other }).neededUntil(0), undefined)
   })
 })

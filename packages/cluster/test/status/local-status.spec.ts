@@ -47,16 +47,6 @@ describe('local status', () => {
     assert.equal(localStatus.clusterId, first)
   })
 
-  it('still has the methods of 0.1.0, with their results', () => {
-    const localStatus = new LocalStatus('me', 3, own)
-    assert.deepEqual(localStatus.foundings([member('a', first)]), [
-      { room: 'founding', input: { type: 'heard-founded', foundingId: first } },
-    ])
-    const waiting = [member('a', undefined), member('b', undefined)]
-    assert.equal(localStatus.hasFounders(waiting), true)
-    assert.equal(localStatus.hasFounders(waiting.slice(1)), false)
-  })
-
   it('stops joining a cluster whose voters are gone before its log arrives, and joins the next', () => {
     const localStatus = new LocalStatus('me', undefined, own)
     localStatus.adopt([member('a', first)])
@@ -237,7 +227,7 @@ describe('local status', () => {
     assert.equal(localStatus.hasReachableMember(quic), false)
     assert.deepEqual([...localStatus.wantedLinks(quic)], [])
     const both = [...quic, member('b', undefined)]
-    assert.equal(localStatus.canMeetAnybody(both), true)
+    assert.equal(localStatus.hasReachableMember(both), true)
     assert.deepEqual([...localStatus.wantedLinks(both)], ['b'])
   })
 

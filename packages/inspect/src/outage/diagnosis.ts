@@ -34,7 +34,7 @@ function findingOf(facts: Survey): Finding {
   if (voters === undefined) return full.length > 0 ? disksFull(full, facts) : unknownVoters(facts)
   const needed = majority(voters.length) - (voters.length - missing.length)
   const refused = voters.filter(({ id }) => facts.refusals.some(({ peer }) => peer.id === id))
-  const isHeld = facts.running.some(isHeldBack)
+  const isHeld = facts.running.some(({ answer }) => answer?.isHeldBack)
   const usable = voters.filter(({ id }) => ![...refused, ...missing].some((one) => one.id === id))
   if (
     leader === undefined &&
@@ -114,11 +114,7 @@ function forcedRecovery(facts: Survey, condition: string): string | undefined {
   return `${start} ${newest.name}, ${why}: ${recoveryCall(newest, facts)}. ${loss}`
 }
 
-function recoveryCall({ id, name, tags }: Seen, { running }: Survey): string {
-  // 0.1.0 gossips no features, and cannot be asked to recover.
-  if (tags.featureBits === undefined) {
-    return 'call `peer.recover({ acceptDataLoss: true })` in its process'
-  }
+function recoveryCall({ id, name }: Seen, { running }: Survey): string {
   // The operator will paste this into a shell.
   const isUsable =
     /^\w[\w.-]*$/.test(name) && running.every((one) => one.name !== name || one.id === id)
@@ -155,7 +151,7 @@ function votersStalled(stalled: readonly NamedPeer[], { missing }: Survey): Find
     cause: 'voters-missing',
     summary: `Too few voters can write, because replication to ${listed(stalled)} makes no progress.`,
     steps: [
-      `Read the log of ${listed(stalled)}, and check the disk and the network there. If the leader runs 0.3.0 or earlier, restart the leader. Do not force a recovery.`,
+      `Read the log of ${listed(stalled)}, and check the disk and the network there. Do not force a recovery.`,
       ...(others.length > 0 ? [`Also bring back ${listed(others)}.`] : []),
     ],
   }
@@ -178,7 +174,7 @@ function cutOff(leader: NamedPeer, { self }: Survey): Finding {
 function noLeader(facts: Survey, count: number): Finding {
   const { missing, running, voters } = facts
   const heldBack = running.filter(
-    (one) => isHeldBack(one) && voters?.some(({ id }) => id === one.id),
+    (one) => one.answer?.isHeldBack && voters?.some(({ id }) => id === one.id),
   )
   if (count - missing.length - heldBack.length < majority(count)) {
     return {
@@ -202,19 +198,10 @@ function noLeader(facts: Survey, count: number): Finding {
   }
 }
 
-/** A device of 0.7.0 or earlier that holds back, as an old image does, says so only in these words. */
-function isHeldBack({ answer }: Seen): boolean {
-  return answer?.isHeldBack ?? answer?.waitReason?.includes('`quorate recover`') ?? false
-}
-
 function unknownVoters(facts: Survey): Finding {
   const { replicas, missing, hasDisks } = facts
   const silent = replicas.filter(({ answer }) => answer === undefined)
-  const isOld = silent.every(({ canAnswer }) => !canAnswer)
-  const why =
-    silent.length === 0
-      ? 'no running peer has a log'
-      : `${listed(silent)} ${isOld ? 'cannot be asked (an earlier release)' : 'did not answer'}`
+  const why = silent.length === 0 ? 'no running peer has a log' : `${listed(silent)} did not answer`
   const known = missing.length > 0 ? ` At least these are missing: ${listed(missing)}.` : ''
   const cause = isOnLoopback(facts.self.address)
     ? 'the machine may be busy, so try a longer --timeout'

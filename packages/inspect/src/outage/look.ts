@@ -9,10 +9,8 @@ import { type Seen, survey } from './survey.ts'
 export async function lookAtOutage(peer: Peer, signal?: AbortSignal): Promise<Outage> {
   const reports = await reportsOf(peer, signal)
   const members = peer.members.list().map(({ id, name, address, status, tags }): Seen => {
-    const asked = reports.get(id)
-    const isOld = asked !== undefined && 'reason' in asked && asked.reason === 'too-old'
-    const answer = asked?.report
-    return { id, name, address, status, tags: decodeTags(tags), canAnswer: !isOld, answer }
+    const answer = reports.get(id)?.report
+    return { id, name, address, status, tags: decodeTags(tags), answer }
   })
   const self = members.find(({ id }) => id === peer.id)
   if (self === undefined || peer.state.session.status === 'closed') return stopped(peer)
@@ -27,7 +25,7 @@ async function reportsOf(
     return new Map((await peer.reports({ signal })).map((one) => [one.peer.id, one]))
   } catch {
     signal?.throwIfAborted()
-    // The peer has stopped, or comes from an earlier release's copy of this package.
+    // The peer has stopped.
     return new Map()
   }
 }

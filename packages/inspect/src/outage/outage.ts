@@ -68,7 +68,7 @@ export interface ReachablePeer extends NamedPeer {
   readonly log: { readonly term: number; readonly index: number } | null
   readonly store: StoreSize | null
   /** Why it has no revision. */
-  readonly note: 'no data' | 'no answer' | 'earlier release' | 'restarted' | null
+  readonly note: 'no data' | 'no answer' | 'restarted' | null
 }
 
 export interface StoreSize {

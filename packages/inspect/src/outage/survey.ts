@@ -27,8 +27,6 @@ export interface Seen extends NamedPeer {
   readonly address: string
   readonly status: 'alive' | 'suspect' | 'dead' | 'left'
   readonly tags: Tags
-  /** Whether its release answers requests for reports. */
-  readonly canAnswer: boolean
   readonly answer: Answer | undefined
 }
 
@@ -92,18 +90,14 @@ export function newestOf({ candidates }: Survey): Seen | undefined {
   return candidates.length === 1 || candidates.every(hasLog) ? candidates[0] : undefined
 }
 
-/**
- * Whether gossip is all that this peer has. Behind NAT or a firewall, a healthy cluster looks the same.
- * Silence means nothing if every peer runs a release that cannot be asked.
- */
+/** Whether gossip is all that this peer has. Behind NAT or a firewall, a healthy cluster looks the same. */
 export function isUnanswered({ self, running }: Survey): boolean {
   const asked = running.filter((one) => one.id !== self.id || hasLog(one))
-  if (asked.some(({ answer }) => answer !== undefined)) return false
-  return asked.length === 0 || asked.some(({ canAnswer }) => canAnswer)
+  return asked.every(({ answer }) => answer === undefined)
 }
 
 export function rowOf(member: Seen, facts: Survey): ReachablePeer {
-  const { answer, canAnswer } = member
+  const { answer } = member
   const row = { ...named(member), role: roleOf(member, facts) }
   if (answer !== undefined && hasLog(member)) {
     const { revision, appliedIndex, last, store } = answer
@@ -112,7 +106,7 @@ export function rowOf(member: Seen, facts: Survey): ReachablePeer {
       return { ...row, revision: null, log: last, store: null, note: 'restarted' }
     return { ...row, revision, log: last, store, note: null }
   }
-  const note = answer ? 'no data' : canAnswer ? 'no answer' : 'earlier release'
+  const note = answer ? 'no data' : 'no answer'
   return { ...row, revision: null, log: null, store: null, note }
 }
 

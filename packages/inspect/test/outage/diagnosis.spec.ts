@@ -12,14 +12,13 @@ function votersNamed(...names: string[]): Answer['voters'] {
 
 /** A live voter on disk, in a cluster of `a`, `b` and `c`. With `null`, it has not answered. */
 function member(name: string, tags: Partial<Tags> = {}, answer: Partial<Answer> | null = {}): Seen {
-  const usual = { clusterId: 'ours', isVoter: true, isDurable: true, featureBits: 63 }
+  const usual = { clusterId: 'ours', isVoter: true, isDurable: true }
   return {
     id: `id-${name}`,
     name,
     address: `${name}:1`,
     status: 'alive',
     tags: { ...decodeTags(new Uint8Array()), ...usual, ...tags },
-    canAnswer: true,
     answer:
       answer === null
         ? undefined
@@ -51,12 +50,12 @@ describe('diagnose', () => {
     const waitReason = 'this peer has started from an old copy; run `quorate recover`'
     const sole = { voters: votersNamed('a') }
     const pair = outageOf(
-      member('a', {}, { ...sole, waitReason }),
+      member('a', {}, { ...sole, waitReason, isHeldBack: true }),
       member('b', { isVoter: false }, sole),
     )
     assert.match(pair.summary, /cannot elect a leader without a,/)
     assert.equal(pair.advice, `a reports: ${waitReason}.`)
-    const two = [member('a', {}, { waitReason }), member('b')]
+    const two = [member('a', {}, { waitReason, isHeldBack: true }), member('b')]
     assert.match(outageOf(...two).advice, /^First bring back c\.\na reports/)
     assert.match(outageOf(...two, member('c')).advice, /Do not force a recovery/)
   })
@@ -103,7 +102,6 @@ describe('diagnose', () => {
       silent({}),
       silent({ isDurable: false }),
       [...silent({}), member('c', { clusterId: 'other' }, null)],
-      [...silent({}), { ...member('c', {}, null), canAnswer: false }],
       silent({}).map((one) => ({ ...one, status: 'dead' })),
     ]
     for (const self of [tool, withLog, newReplica]) {
@@ -258,14 +256,5 @@ describe('diagnose', () => {
     )
     assert.match(summary, /c to one with a leader/)
     assert.match(advice, /^Choose the cluster to keep/)
-  })
-
-  it('leaves everything unknown that an earlier release cannot say', () => {
-    const { voters, missing, term, reachable, advice } = outageOf({
-      ...member('c', {}, null),
-      canAnswer: false,
-    })
-    assert.deepEqual([voters, missing, term, reachable[0]?.revision], [null, null, null, null])
-    assert.match(advice, /Start the missing voters again/)
   })
 })

@@ -38,8 +38,6 @@ export interface ListReading {
    * reader's address as soon as one of them runs. @default false
    */
   readonly mayBeIgnored?: boolean
-  /** @deprecated Has no effect: only a first start on one host skips the wait for earlier sessions. */
-  readonly isFirstStart?: boolean
   /**
    * For an operator: why a listed address may have no replica, or why the reader's own address is
    * left out. No rule depends on it.

@@ -12,26 +12,22 @@ export interface OffsetRange {
   readonly ends: readonly [ClockAnswer, ClockAnswer]
 }
 
-/** Why there is no range. `too-old`: a voter that could complete a majority runs a release before 0.3.0. */
-export type PollFailure = 'too-old' | 'no-answer'
-
 /** Resolves with undefined if the voter is not a live member. */
 export type AskVoter = (voter: PeerId, signal: AbortSignal) => Promise<PeerReport | undefined>
 
 /** A range this narrow ends the poll, so that a dead voter does not delay it. */
 const narrowMs = 250
 
-/** Rejects if `ask` does. */
+/** Resolves with undefined if no majority answers. Rejects if `ask` does. */
 export async function pollClocks(
   voters: readonly PeerId[],
   ask: AskVoter,
-): Promise<OffsetRange | PollFailure> {
+): Promise<OffsetRange | undefined> {
   const majority = Math.floor(voters.length / 2) + 1
   const reports: PeerReport[] = []
   const isDecided = () => {
     const range = rangeOf(reports, majority)
-    if (range !== undefined) return range.maxMs - range.minMs <= narrowMs
-    return voters.length - reports.filter(isTooOld).length < majority
+    return range !== undefined && range.maxMs - range.minMs <= narrowMs
   }
   const decided = Promise.withResolvers<void>()
   const ended = new AbortController()
@@ -41,11 +37,7 @@ export async function pollClocks(
     if (isDecided()) decided.resolve()
   })
   await Promise.race([decided.promise, Promise.all(answers)]).finally(() => ended.abort(null))
-  return rangeOf(reports, majority) ?? (reports.some(isTooOld) ? 'too-old' : 'no-answer')
-}
-
-function isTooOld(one: PeerReport): boolean {
-  return one.report === undefined && one.reason === 'too-old'
+  return rangeOf(reports, majority)
 }
 
 /** Each offset is known only to within half its round trip, which widens the range. */

@@ -9,7 +9,7 @@
 import type { Clock, Instant } from '@quorate/kernel'
 import { detached } from '../async/async-context.ts'
 import type { RealTime } from '../async/real-time.ts'
-import type { ClockAnswer, OffsetRange, PollFailure } from './clock-poll.ts'
+import type { ClockAnswer, OffsetRange } from './clock-poll.ts'
 import type { DueClock } from './due-clock.ts'
 
 /** A wall clock this close to the majority's is used as it is. */
@@ -32,7 +32,7 @@ export interface MajorityClockPorts {
   readonly time: RealTime
   readonly clock: Clock
   /** Rejects once the peer has stopped. */
-  readonly poll: () => Promise<OffsetRange | PollFailure>
+  readonly poll: () => Promise<OffsetRange | undefined>
   /** Settles when this peer has heard from a quorum, or has stopped. */
   readonly untilQuorum: () => Promise<void>
   readonly warn: (text: string) => void
@@ -128,11 +128,10 @@ export class MajorityClock implements DueClock {
       const result = await poll()
       // The offsets refer to the wall clock as it was at each answer.
       if (hasJumped(leadMs, this.#leadMs())) continue
-      if (typeof result === 'object') {
+      if (result !== undefined) {
         this.#record(leadMs, this.#offsetIn(result, leadMs))
         return this.#warnIfSplit(result)
       }
-      if (result === 'too-old') return this.#record(leadMs, undefined)
       const readAt = clock.now()
       await untilQuorum().catch(() => {})
       if (clock.now() - readAt > slowReadMs) giveUpAt = clock.now() + patienceMs

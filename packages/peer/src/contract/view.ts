@@ -11,22 +11,16 @@ const plainFields = [
   'unansweredAddresses',
   'waitReason',
   'isSuperseded',
-  // The released name of `hasReachableMember`, which an application's own host supplies.
-  'canMeetAnybody',
+  'hasReachableMember',
+  'voterHints',
+  'id',
+  'isReady',
+  'voteWaitReason',
+  'lifelines',
 ] as const
 
 /** The part of a `ClusterView` that can be cloned and compared. */
 export interface PlainView extends Pick<Cluster, (typeof plainFields)[number]> {
-  /** An application's own host may lack this. */
-  readonly voterHints?: Cluster['voterHints']
-  /** Likewise. It changes when the peer rejoins. */
-  readonly id?: Cluster['id']
-  /** @internal */
-  readonly isReady?: boolean
-  /** @internal */
-  readonly voteWaitReason?: string | undefined
-  /** @internal */
-  readonly lifelines?: Cluster['lifelines']
   readonly election: Pick<Cluster['election'], 'term' | 'leader' | 'role'>
 }
 
@@ -45,7 +39,7 @@ export function knownName(
   { membership, voterHints }: Pick<ClusterView, 'membership' | 'voterHints'>,
   peer: string,
 ): string | undefined {
-  return (membership.get(peer) ?? voterHints?.find(({ id }) => id === peer))?.name
+  return (membership.get(peer) ?? voterHints.find(({ id }) => id === peer))?.name
 }
 
 /** A view of the members that stays current when the peer rejoins, and so gets new machines. */
@@ -61,11 +55,6 @@ export function plainViewOf(cluster: PlainView): PlainView {
   const { term, leader, role } = cluster.election
   const view: Record<string, unknown> = {
     election: { term, leader, role },
-    voterHints: cluster.voterHints,
-    id: cluster.id,
-    isReady: cluster.isReady,
-    voteWaitReason: cluster.voteWaitReason,
-    lifelines: cluster.lifelines,
   }
   for (const field of plainFields) view[field] = cluster[field]
   return view as unknown as PlainView

@@ -1,8 +1,7 @@
 /** Creates the components of a peer, connects them, and starts its host. */
 
 import type { ClusterCommand } from '@quorate/cluster'
-import { crashMarginOf, leaseMsAt, QuorumWatch, toleratesFailure } from '@quorate/cluster'
-import { safetyPeriodOf } from '@quorate/kernel'
+import { crashMarginOf, leaseMsAt, QuorumWatch } from '@quorate/cluster'
 import { AdminRequests } from '../admin/admin-requests.ts'
 import { ClusterChoice } from '../admin/cluster-choice.ts'
 import { Features } from '../admin/features.ts'
@@ -50,7 +49,7 @@ export function assemble(
 ): PeerComponents {
   const host = createHost((notice) => onNotice(components, notice))
   const { cluster, clock } = host
-  const timing = currentTiming(cluster, settings.timing)
+  const timing = currentTiming(cluster)
   const announcer = new Announcer(peer, settings)
   const quorumWatch = new QuorumWatch({
     clock,
@@ -167,7 +166,7 @@ function assembleAdministration(
   const { cluster, clock } = host
   const dispatch = (command: ClusterCommand) => host.dispatch(command)
   const isObserver = settings.voter === false
-  const timing = currentTiming(cluster, settings.timing)
+  const timing = currentTiming(cluster)
   const admin = new AdminRequests((command) => {
     if (command.type === 'change-settings') requests.isClusterNeeded = true
     dispatch(command)
@@ -204,12 +203,8 @@ function assembleReadiness(
   const { cluster, clock } = host
   const readiness = new Readiness(
     clock,
-    () => cluster.canMeetAnybody,
-    // An application's own host may pass on only the released parts of the cluster.
-    (waitedMs) =>
-      cluster.isReady ??
-      (toleratesFailure(host.id, cluster) ||
-        waitedMs >= 2 * safetyPeriodOf(cluster.settings.timing)),
+    () => cluster.hasReachableMember,
+    () => cluster.isReady,
   )
   const expect = bootstrap === 'auto' ? undefined : bootstrap?.expect
   // A program that uses only the member list needs no cluster.

@@ -32,7 +32,7 @@ export async function askAll(
 }
 
 function isLeftOut({ outcome, data }: Partial<RequestError>, hasHandlers: boolean): boolean {
-  const reasons = outcome === 'not-applied' ? ['no-handler', 'draining', 'unsupported', 'gone'] : []
+  const reasons = outcome === 'not-applied' ? ['no-handler', 'draining', 'gone'] : []
   if (!hasHandlers) reasons.push('gone', 'lost', 'unreachable')
   return reasons.includes(String(data?.reason))
 }

@@ -23,7 +23,7 @@ export class Recipients {
   }
 
   /** Why nothing can be sent to this id; undefined if something can. */
-  refusalOf(to: PeerId): 'gone' | 'unsupported' | undefined {
+  refusalOf(to: PeerId): 'gone' | undefined {
     const { id, cluster, clock } = this.#host
     if (to === id) return undefined
     const member = cluster.membership.get(to)
@@ -31,8 +31,7 @@ export class Recipients {
       return clock.now() < (this.#unlisted.get(to) ?? -Infinity) + maxUnlistedMs
         ? undefined
         : 'gone'
-    if (member.status === 'dead' || member.status === 'left') return 'gone'
-    return decodeTags(member.tags).messageBits === undefined ? 'unsupported' : undefined
+    return member.status === 'dead' || member.status === 'left' ? 'gone' : undefined
   }
 
   /** The members that take requests, with this peer. */

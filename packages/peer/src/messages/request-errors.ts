@@ -33,7 +33,6 @@ const texts: Readonly<Record<RequestFailure, string>> = {
   gone: 'it is not a live member, or has restarted; pass the id of a live member',
   lost: 'a link lost messages, or more than 32 MiB of replies waited at once',
   unreachable: 'no link reaches it; check the network, and the options allow and transport',
-  unsupported: 'it runs a release without messages; upgrade it',
   moving: 'a move of a shard has waited too long for its handlers; shorten them',
   aborted: 'the signal aborted',
   stopped: 'this peer has stopped',
@@ -41,7 +40,6 @@ const texts: Readonly<Record<RequestFailure, string>> = {
 
 const codes: Partial<Record<RequestFailure, QuorateError['code']>> = {
   overloaded: 'ERR_QUORATE_OVERLOADED',
-  unsupported: 'ERR_QUORATE_FEATURE_UNSUPPORTED',
   stopped: 'ERR_QUORATE_STOPPED',
 }
 

@@ -3,25 +3,23 @@ import type { ClusterView } from '../contract/view.ts'
 
 /**
  * A view of the timing that follows reconfigurations. Its session timeout is the longest one that
- * may still be in use, because its users wait for sessions to end. `initial` serves a custom host that
- * reports no settings.
+ * may still be in use, because its users wait for sessions to end.
  */
 export function currentTiming(
-  cluster: Partial<Pick<ClusterView, 'settings'>>,
-  initial: Timing,
+  cluster: Pick<ClusterView, 'settings'>,
 ): Pick<Timing, 'heartbeatMs' | 'electionTimeoutMs' | 'sessionTimeoutMs' | 'safetyPeriodMs'> {
   return {
     get heartbeatMs() {
-      return (cluster.settings?.timing ?? initial).heartbeatMs
+      return cluster.settings.timing.heartbeatMs
     },
     get electionTimeoutMs() {
-      return (cluster.settings?.timing ?? initial).electionTimeoutMs
+      return cluster.settings.timing.electionTimeoutMs
     },
     get sessionTimeoutMs() {
-      return cluster.settings?.maxSessionTimeoutMs ?? initial.sessionTimeoutMs
+      return cluster.settings.maxSessionTimeoutMs
     },
     get safetyPeriodMs() {
-      return (cluster.settings?.timing ?? initial).safetyPeriodMs
+      return cluster.settings.timing.safetyPeriodMs
     },
   }
 }

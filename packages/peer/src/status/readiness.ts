@@ -5,7 +5,7 @@
  *
  * After the peer has joined, the cluster's `Readiness` decides when the callers may go on.
  */
-import type { Clock, Instant } from '@quorate/kernel'
+import type { Clock } from '@quorate/kernel'
 import { PendingCalls } from '../async/pending-calls.ts'
 
 /** How long to wait after a refusal, in case other peers accept this one. */
@@ -20,17 +20,13 @@ const maxReportedRefusals = 64
 export class Readiness {
   readonly #clock: Clock
   readonly #hasOtherMembers: () => boolean
-  readonly #isReady: (waitedMs: number) => boolean
+  readonly #isReady: () => boolean
   readonly #waiting = new PendingCalls<void, 'ready'>()
   readonly #reported = new Set<string>()
   #phase: 'joining' | 'joined' | 'ready' | 'stopped' = 'joining'
   #disarm: (() => void) | undefined
 
-  constructor(
-    clock: Clock,
-    hasOtherMembers: () => boolean,
-    isReady: (waitedMs: number) => boolean,
-  ) {
+  constructor(clock: Clock, hasOtherMembers: () => boolean, isReady: () => boolean) {
     this.#clock = clock
     this.#hasOtherMembers = hasOtherMembers
     this.#isReady = isReady
@@ -46,18 +42,18 @@ export class Readiness {
     this.#disarm?.()
     // A refusal after joining is a new problem, so report it again.
     this.#reported.clear()
-    this.#check(this.#clock.now(), checkInterval.firstMs)
+    this.#check(checkInterval.firstMs)
   }
 
-  #check(joinedAt: Instant, againMs: number): void {
+  #check(againMs: number): void {
     const now = this.#clock.now()
     this.#disarm = undefined
-    if (this.#isReady(now - joinedAt)) {
+    if (this.#isReady()) {
       this.#phase = 'ready'
       return this.#waiting.resolve('ready')
     }
     const laterMs = Math.min(checkInterval.growth * againMs, checkInterval.maxMs)
-    this.#disarm = this.#clock.setTimer(now + againMs, () => this.#check(joinedAt, laterMs))
+    this.#disarm = this.#clock.setTimer(now + againMs, () => this.#check(laterMs))
   }
 
   /** Rejects current and future waits, because the peer has stopped. */

@@ -8,7 +8,7 @@ import { MajorityClock } from '../../src/clocks/majority-clock.ts'
 const dayMs = 86_400_000
 
 /** A number is the error of that voter's clock. */
-type Voter = number | 'too-old' | 'no-answer'
+type Voter = number | 'no-answer'
 
 function setUp(voters: Voter[]) {
   const world = { now: 0, errorMs: 0, polls: 0, roundTripMs: 0, voters, quorum: Promise.resolve() }
@@ -52,8 +52,7 @@ describe("the majority's clock", () => {
     [[0, 0, 0], 1_001, 0],
     [[-3_000, 4_000, dayMs], dayMs, 4_000],
     [[dayMs, dayMs, 0, 0, 0], dayMs, 0],
-    [[0, 0, 'too-old'], dayMs, 0],
-    [[0, 'too-old', 'too-old'], dayMs, dayMs],
+    [[0, 0, 'no-answer'], dayMs, 0],
     [[0, 'no-answer', 'no-answer'], dayMs, dayMs],
   ] as [Voter[], number, number][]) {
     it(`is off by ${expectedMs} ms with voters at ${voters} and its own clock at ${ownMs}`, async () => {
@@ -139,16 +138,5 @@ describe("the majority's clock", () => {
     quorum.resolve()
     await confirming
     assert.equal(stamp(), 0)
-  })
-
-  it('delays no caller while most voters are too old, and notices their upgrade', async () => {
-    const { world, clock, errorMs } = setUp([dayMs, 'too-old', 'too-old'])
-    world.errorMs = dayMs
-    await clock.confirm()
-    assert.equal(world.now, 0)
-    Object.assign(world, { now: 11_000, voters: [dayMs, 0, 0] })
-    assert.equal(clock.confirm(), undefined)
-    await setImmediate()
-    assert.equal(errorMs(), 0)
   })
 })

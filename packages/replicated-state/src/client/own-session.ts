@@ -38,7 +38,7 @@ export interface OwnSessionOptions {
   readonly id: PeerId
   readonly boot: Boot
   readonly timing: Timing
-  readonly timeouts: Pick<SessionTimeouts, 'grant' | 'isLimited' | 'accepted'>
+  readonly timeouts: Pick<SessionTimeouts, 'grant' | 'isLimited'>
   readonly outbox: Outbox
   readonly route: LeaderRoute
   readonly isLearner: () => boolean
@@ -213,9 +213,8 @@ export class OwnSession {
     const isOwn = this.#phase !== 'none' && this.#phase !== 'opening'
     if (sentAt === undefined || !isOwn || handle !== this.#handle) return
     this.#keepAlives.delete(id)
-    const accepted = grant && this.#options.timeouts.accepted(grant)
-    if (accepted?.sessionTimeoutMs === 0) return
-    this.#grant = accepted ?? this.#grant
+    if (grant?.sessionTimeoutMs === 0) return
+    this.#grant = grant ?? this.#grant
     this.#deadline = Math.max(this.#deadline, sentAt + this.#safeTimeoutMs())
     this.#renewedAt = Math.max(this.#renewedAt, sentAt)
     this.#acknowledgedAt = now

@@ -24,8 +24,6 @@ export type SettingsOf = (settings: Uint8Array) =>
 export interface GrantLimits {
   /** The most that this peer, as leader, may grant to `holder` now; undefined if it never limits. */
   readonly maxGrantMs: (holder: PeerId) => number | undefined
-  /** The most that this peer may count on from a grant that arrives now. @default no limit */
-  readonly maxHeldMs?: () => number
   /** Whether leaders may limit this peer's grants. Then an opening grants nothing by itself. */
   readonly isLimited: () => boolean
 }
@@ -59,12 +57,6 @@ export class SessionTimeouts {
   /** Whether this peer may count only on what an acknowledgement grants. */
   get isLimited(): boolean {
     return this.#limits?.isLimited() ?? false
-  }
-
-  /** The part of a leader's grant that this peer may count on. */
-  accepted(grant: Grant): Grant {
-    const maxMs = this.#limits?.maxHeldMs?.() ?? Number.POSITIVE_INFINITY
-    return maxMs < grant.sessionTimeoutMs ? { ...grant, sessionTimeoutMs: maxMs } : grant
   }
 
   /**

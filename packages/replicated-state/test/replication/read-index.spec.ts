@@ -22,10 +22,6 @@ describe('a read that its request confirms', () => {
     assert.equal(reactionTo(readyLeader(), 'c'), 'index 2 to c')
   })
 
-  it('is answered at once with `shortcuts: false` too, because the option is ignored', () => {
-    assert.equal(reactionTo(readyLeader({ shortcuts: false }), 'c'), 'index 2 to c')
-  })
-
   it('needs a round if it comes from a learner or from the leader', () => {
     assert.equal(reactionTo(readyLeader(), 'x'), 'round')
     const effects = readyLeader().step({ type: 'read', id: 1 })

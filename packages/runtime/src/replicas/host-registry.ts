@@ -8,7 +8,7 @@
  */
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { access, constants, readdir, readFile, rm, rmdir, stat } from 'node:fs/promises'
+import { readdir, readFile, rm, rmdir, stat } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -33,8 +33,6 @@ export interface RegistryOptions {
   readonly warn?: (error: Error) => void
   /** The kernel's table of Unix sockets. `ProcSubset=pid` hides /proc/net, but not this path. */
   readonly table?: string
-  /** Where release 0.2.0 reads that table. */
-  readonly formerTable?: string
 }
 
 /** Starts the entry of a peer that is not a replica. */
@@ -53,7 +51,7 @@ export async function registerOnHost(
   address: Address,
   options: RegistryOptions = {},
 ): Promise<HostRegistry> {
-  const { warn, table = '/proc/self/net/unix', formerTable = '/proc/net/unix' } = options
+  const { warn, table = '/proc/self/net/unix' } = options
   const name = registryName(cluster)
   const directory = join(tmpdir(), name)
   const inFiles = () =>
@@ -71,12 +69,7 @@ export async function registerOnHost(
     })
   if (process.platform !== 'linux') return await inFiles()
   const { problem, ...kernel } = await inKernel(name, address, table)
-  if (problem === undefined) {
-    if (await isReadable(formerTable)) return kernel
-    // In this sandbox, replicas of 0.2.0 use the directory alone. They cannot start without it.
-    const files = await inFiles().catch(() => undefined)
-    return files === undefined ? kernel : both(kernel, files)
-  }
+  if (problem === undefined) return kernel
   const files = await inFiles().catch(async (error: Error) => {
     await kernel.close()
     throw error
@@ -142,15 +135,6 @@ function both(first: HostRegistry, second: HostRegistry): HostRegistry {
   return {
     entries: async () => [...(await first.entries()), ...(await second.entries())],
     close: async () => void (await Promise.all([first.close(), second.close()])),
-  }
-}
-
-async function isReadable(path: string): Promise<boolean> {
-  try {
-    await access(path, constants.R_OK)
-    return true
-  } catch {
-    return false
   }
 }
 

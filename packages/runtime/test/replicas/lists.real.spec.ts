@@ -5,7 +5,6 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseDnsName } from '../../src/names/dns-name.ts'
-import { registryName } from '../../src/net/cluster-tag.ts'
 import { readExternalList } from '../../src/replicas/external-list.ts'
 import {
   byRole,
@@ -50,29 +49,6 @@ describe('the registry of replicas on one host', () => {
       await registry.close()
     }
     assert.deepEqual([ids.length, new Set(ids).size], [4, 2])
-  })
-
-  it('where /proc/net is hidden, uses the kernel, and the directory of 0.2.0 too', async function () {
-    if (process.platform !== 'linux') this.skip()
-    const cluster = randomUUID()
-    const directory = join(tmpdir(), registryName(cluster))
-    const plain = await registerOnHost(cluster, '127.0.0.1:1')
-    const released = await inDirectory(directory, '127.0.0.1:2')
-    const warnings: Error[] = []
-    const sandbox = {
-      formerTable: join(directory, 'none'),
-      warn: (one: Error) => warnings.push(one),
-    }
-    const hidden = await registerOnHost(cluster, '127.0.0.1:3', sandbox)
-    const seen = await Promise.all([plain, released, hidden].map(addressesIn))
-    for (const registry of [plain, released, hidden]) await registry.close()
-    const ports = seen.map((addresses) =>
-      addresses
-        .map((address) => address.at(-1))
-        .sort()
-        .join(''),
-    )
-    assert.deepEqual([ports, warnings, existsSync(directory)], [['13', '23', '123'], [], false])
   })
 
   it("warns if it cannot read the kernel's table, and stays visible there", async function () {

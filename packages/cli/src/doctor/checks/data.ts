@@ -10,7 +10,7 @@ export function checkStore({ latest, largestFolders = [] }: Examination): Findin
   if (bytes < nearlyFullShare * maxBytes) return []
   const contents =
     largestFolders.length === 0 ? '' : `, mostly with ${describeFolders(largestFolders)}`
-  const problem = `the store is ${Math.floor((100 * bytes) / maxBytes)}% full (${shownBytes(bytes)} of ${shownBytes(maxBytes)})${contents}; at the limit, writes are refused, and so are locks while a peer runs 0.3.0 or earlier`
+  const problem = `the store is ${Math.floor((100 * bytes) / maxBytes)}% full (${shownBytes(bytes)} of ${shownBytes(maxBytes)})${contents}; at the limit, writes are refused`
   const remedy =
     'delete keys or failed queue items, or raise the limit with quorate reconfigure --limits storeBytes=BYTES'
   return [{ peers: [], problem, remedy }]

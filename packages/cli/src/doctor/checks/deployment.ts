@@ -12,12 +12,38 @@ export function checkClusters({ clusters, peers }: Examination): Finding[] {
   return [{ peers: clusters.flatMap(({ members }) => members), problem, remedy }]
 }
 
-export function checkVersions({ peers }: Examination): Finding[] {
+/** The oldest release that this one works with. */
+const oldestRelease = '0.10.0'
+
+const byRelease = new Intl.Collator('en', { numeric: true }).compare
+
+export function checkVersions(examination: Examination): Finding[] {
+  const old = examination.peers.filter(isUnsupported)
+  const others = differentReleases(examination.peers.filter((one) => !old.includes(one)))
+  if (old.length === 0) return others
+  const peers = old.map(({ peer }) => peer)
+  const each = old.map((one) => ({
+    ...one.peer,
+    name: `${one.peer.name} (${releaseOf(one) ?? 'no answer'})`,
+  }))
+  const problem = `these peers run a release before ${oldestRelease}, which later releases do not work with: ${namesOf(each)}`
+  const remedy = `upgrade ${namesOf(peers)} to ${oldestRelease} first, one peer at a time`
+  return [{ peers, problem, remedy }, ...others]
+}
+
+/** The oldest releases send no report. All that are supported gossip their work for the leader. */
+function isUnsupported(one: Examined): boolean {
+  const release = releaseOf(one)
+  if (release !== undefined) return byRelease(release, oldestRelease) < 0
+  return one.tags.boot > 0 && one.tags.leaderWork === undefined
+}
+
+function differentReleases(peers: readonly Examined[]): Finding[] {
   const unknown = peers.filter((one) => releaseOf(one) === undefined)
   const known = peers.filter((one) => !unknown.includes(one))
   const releases = [...Map.groupBy(known, (one) => releaseOf(one) ?? '')]
   if (releases.length < 2) return unreported(unknown)
-  releases.sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
+  releases.sort(([a], [b]) => byRelease(a, b))
   const peersOf = (some: readonly Examined[]) => some.map(({ peer }) => peer)
   const each = releases.map(([release, some]) => `${release} (${namesOf(peersOf(some))})`)
   const older = peersOf(releases.slice(0, -1).flatMap(([, some]) => some))
@@ -38,11 +64,8 @@ export function checkList({ peers, answered }: Examination): Finding[] {
   ]
 }
 
-/** The releases that cannot report differ in their tags. */
-function releaseOf(one: Examined): string | undefined {
-  if (one.report !== undefined) return one.report.release
-  if (one.reason !== 'too-old') return undefined
-  return one.tags.featureBits === undefined ? '0.1.0' : '0.2.0'
+function releaseOf({ report, tags }: Examined): string | undefined {
+  return report?.release ?? tags.release
 }
 
 function omission({ peer, report }: Examined, answered: Examination['answered']): Finding[] {

@@ -15,16 +15,14 @@ export function checkKeys(examination: Examination): Finding[] {
     if (one.report.appliedIndex === 0) return 'empty'
     if (one.report.clusterId !== latest?.clusterId) return 'foreign'
     if (isAheadOfLeader(one, examination)) return 'ahead'
-    if (one.keys === undefined) return 'old'
-    if (one.keys.isScanning) return 'busy'
-    return one.keys.hash === undefined ? 'behind' : 'hashed'
+    if (one.keys?.isScanning) return 'busy'
+    return one.keys?.hash === undefined ? 'behind' : 'hashed'
   }
   const {
     hashed = [],
     ahead = [],
     empty,
     foreign,
-    old,
     busy,
     behind,
   } = Object.groupBy(holders, verdictOf)
@@ -38,11 +36,6 @@ export function checkKeys(examination: Examination): Finding[] {
     ...unreported(peers.filter(({ isCommand }) => !isCommand)),
     ...gap(empty, 'no copy of the keys yet', false),
     ...gap(foreign, 'the keys are those of another cluster', false),
-    // A monitor that passed for such a cluster must still pass.
-    ...gap(old, 'a release before 0.7.0 cannot hash its keys; upgrade it', false).map((one) => ({
-      ...one,
-      isExpected: true,
-    })),
     ...gap(busy, 'still hashing the keys; run this again at once', true),
     ...gap(behind, 'not at the log index where the keys were compared', hasLeader),
   ]

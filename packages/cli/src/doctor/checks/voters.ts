@@ -14,7 +14,7 @@ const promotionPeriods = 3
 export function checkQuorum(examination: Examination): Finding[] {
   const { latest, hasLeader, peers, outage } = examination
   if (outage === undefined) return []
-  if (latest === undefined && (hasLeader || peers.some(hasNotAnswered))) {
+  if (latest === undefined && (hasLeader || peers.some(({ report }) => report === undefined))) {
     const gaps = unreported(peers)
     if (gaps.length > 0) return gaps
   }
@@ -42,10 +42,6 @@ export function checkTolerance(examination: Examination): Finding[] {
   return [{ peers: missing, problem, remedy }]
 }
 
-function hasNotAnswered(one: Examined): boolean {
-  return one.report === undefined && one.reason !== 'too-old'
-}
-
 export function hasQuorum(examination: Examination): boolean {
   const { latest, hasLeader } = examination
   if (latest === undefined || !hasLeader) return false
@@ -56,7 +52,7 @@ export function hasQuorum(examination: Examination): boolean {
 /** Only the leader's links matter to writes. Any other peer's view counts for less than gossip. */
 export function missingVoters({ latest, peers }: Examination): Named[] {
   const isMissing = (voter: ReportedVoter) => {
-    // A leader of 0.3.0 or earlier does not notice a stalled voter, but the voter itself may.
+    // A stalled voter may notice that before the leader does.
     if (peers.some(({ tags }) => findsStalled(tags, voter.id))) return true
     if (latest?.role === 'leader') return voter.isMissing
     const tags = peers.find(({ peer }) => peer.id === voter.id)?.tags

@@ -109,7 +109,7 @@ export class LeadPermit {
 
   /**
    * Whether this replica has a session from a leader that needs no anchor: one that an exact list
-   * always shows, or one that has no permits, because it has `expect` or runs an earlier release.
+   * always shows, or one that has no permits, because it has `expect`.
    */
   #isVouchedForByLeader(): boolean {
     const { listing, parts } = this.#replica

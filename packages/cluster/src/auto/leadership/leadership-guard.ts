@@ -98,15 +98,6 @@ export class LeadershipGuard {
     return isReplica ? Number.POSITIVE_INFINITY : this.#ownTimeoutMs
   }
 
-  /** A leader of 0.2.0 leaves it to each replica to hold nothing once the list has dropped it. */
-  maxHeldMs(now: Instant): number {
-    const { parts, listing, hasDisks } = this.#replica
-    const tags = parts.membership.get(parts.election.leader ?? parts.id)?.tags
-    const { isAuto = false, hasPermits = false } = tags === undefined ? {} : decodeTags(tags)
-    if (!isAuto || hasPermits || listing.isExact || hasDisks()) return Number.POSITIVE_INFINITY
-    return this.#grantOf(listing.listedAt + listing.permitMs - now)
-  }
-
   /** A short rest is not granted, because it would make a holder send keep-alives ever faster. */
   #grantOf(leftMs: number): number {
     return leftMs < this.#replica.listing.intervalMs ? 0 : leftMs

@@ -134,6 +134,7 @@ export interface Tags {
     zone: number;
     movesVotes: boolean;
     stayed: boolean;
+    release: number;
 }
 export declare namespace Tags {
     const codec: () => Codec<Tags, Partial<Tags>>;

@@ -823,6 +823,10 @@ export var Tags;
                     w.uint32(208);
                     w.bool(obj.stayed);
                 }
+                if ((obj.release != null && obj.release !== 0)) {
+                    w.uint32(216);
+                    w.uint32(obj.release);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -866,7 +870,8 @@ export var Tags;
                     stopping: false,
                     zone: 0,
                     movesVotes: false,
-                    stayed: false
+                    stayed: false,
+                    release: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1026,6 +1031,10 @@ export var Tags;
                         }
                         case 26: {
                             obj.stayed = reader.bool();
+                            break;
+                        }
+                        case 27: {
+                            obj.release = reader.uint32();
                             break;
                         }
                         default: {

@@ -173,7 +173,7 @@ class WorkerHost implements PeerHost {
   }
 
   get id(): PeerId {
-    return this.cluster.id ?? ''
+    return this.cluster.id
   }
 
   get address(): Address {
