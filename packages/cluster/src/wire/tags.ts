@@ -38,7 +38,7 @@ export interface Tags {
   /** Its boot counter. Identifies the process run that the other tags and the address belong to. */
   readonly boot: number
   /** The version of Quorate that it runs; absent if its release does not say. */
-  readonly release?: string
+  readonly release?: string | undefined
   /** About how long its disk writes take; absent if they are not slow. */
   readonly slowSyncMs?: number
   /** The features that it supports, as `featureBits` encodes them; absent if there are none. */
@@ -141,7 +141,7 @@ const none: Tags = {
   boot: 0,
 }
 
-/** Names fewer stalled peers, and then fewer unmet voters, if the other tags leave no space for all. */
+/** If there is no space for all, drops the release, then stalled peers, and then unmet voters. */
 export function encodeTags(tags: Tags): Uint8Array {
   const state = lifelineStates.indexOf(tags.lifelines)
   const { stalled = [], unmetVoters = [] } = tags
@@ -187,7 +187,9 @@ export function encodeTags(tags: Tags): Uint8Array {
     unmetVoters: encodeDigests(unmetVoters.slice(0, maxUnmetVoters)),
     reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
   })
-  if (bytes.length <= maxBytes || stalled.length + unmetVoters.length === 0) return bytes
+  if (bytes.length <= maxBytes) return bytes
+  if (tags.release !== undefined) return encodeTags({ ...tags, release: undefined })
+  if (stalled.length + unmetVoters.length === 0) return bytes
   if (stalled.length > 0) return encodeTags({ ...tags, stalled: stalled.slice(0, -1) })
   return encodeTags({ ...tags, unmetVoters: unmetVoters.slice(0, -1) })
 }

@@ -14,10 +14,8 @@ describe('the tags of a peer', () => {
       featureBits: 2 ** 20,
       reconfiguredTimeoutMs: 3_600_000,
       messageBits: 31,
-      release: '0.11.2',
       joinedAt: 2 ** 41,
-      // The release has the space of an eighth, which only such large values crowd out.
-      stalled: [1, 2, 3, 4, 5, 6, 7],
+      stalled: [1, 2, 3, 4, 5, 6, 7, 8],
       mainBlockedSeconds: 365 * 86_400,
       ...{ isVoter: true, isRetiring: true, isDurable: true, isFull: true, isForwarded: true },
       ...{ isLost: true, isAuto: true, hasPermits: true, hasBootstrap: true },
@@ -26,6 +24,11 @@ describe('the tags of a peer', () => {
     const bytes = encodeTags(tags)
     assert.deepEqual(decodeTags(bytes), tags)
     assert.ok(bytes.length <= 128, `${bytes.length} bytes`)
+
+    // The release only informs, so it gives way first.
+    assert.deepEqual(decodeTags(encodeTags({ ...tags, release: '0.11.2' })), tags)
+    const roomy = { ...tags, stalled: [1], release: '1.11.2' }
+    assert.deepEqual(decodeTags(encodeTags(roomy)), roomy)
 
     // A peer with a disk is never a newcomer.
     const withDisk = { ...tags, joinedAt: 1, reportsHeard: true }
