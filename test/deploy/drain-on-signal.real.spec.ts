@@ -3,7 +3,6 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { transport } from '@quorate/test-support/each-transport'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
 import { decodeTags } from 'quorate/cluster'
@@ -24,16 +23,16 @@ describe('stopOnSignal with a job in progress', function () {
 
   afterEach(async () => await witness.stop())
 
-  async function working(more: Partial<PeerOptions>, release?: string): Promise<ExampleProcess> {
+  async function working(more: Partial<PeerOptions>): Promise<ExampleProcess> {
     const discovery = { lan: false, seeds: [witness.address] }
     const options = { cluster, transport, discovery, stopOnSignal: true, ...more }
-    const app = startProcess('test/deploy/drain-program.ts', JSON.stringify({ options, release }))
+    const app = startProcess('test/deploy/drain-program.ts', JSON.stringify({ options }))
     await app.prints('works')
     return app
   }
 
-  async function signalled(more: Partial<PeerOptions>, release?: string): Promise<ExampleProcess> {
-    const app = await working(more, release)
+  async function signalled(more: Partial<PeerOptions>): Promise<ExampleProcess> {
+    const app = await working(more)
     app.signal('SIGTERM')
     return app
   }
@@ -92,13 +91,5 @@ describe('stopOnSignal with a job in progress', function () {
       const refusal = { code: 'ERR_QUORATE_OPTION', message: /^stopOnSignal/ }
       await assert.rejects(createPeer({ cluster, stopOnSignal }), refusal)
     }
-  })
-
-  describe('beside a copy of 0.2.0', () => {
-    const release = useRelease('0.2.0')
-
-    it("drains through that copy's listener", async () => {
-      await finishesItsJob(await signalled({}, release.quorate()))
-    })
   })
 })

@@ -5,15 +5,9 @@ import { lock } from 'quorate/recipes'
 
 export interface Scenario {
   readonly options: PeerOptions
-  /** The URL of an earlier release, which then starts the first peer and owns the signal listener. */
-  readonly release?: string
 }
 
-const { options, release }: Scenario = JSON.parse(process.argv[2] ?? '')
-if (release !== undefined) {
-  const earlier: { createPeer: typeof createPeer } = await import(release)
-  await earlier.createPeer({ ...options, name: 'earlier', stopOnSignal: true })
-}
+const { options }: Scenario = JSON.parse(process.argv[2] ?? '')
 const [peer, idle] = await Promise.all([createPeer(options), createPeer({ ...options, name: 'b' })])
 await Promise.all([peer.ready(), idle.ready()])
 

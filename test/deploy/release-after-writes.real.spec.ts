@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { stopAll, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
+import { secret, useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import { createPeer, type Peer, type PeerOptions } from 'quorate'
 import { lock } from 'quorate/recipes'
@@ -46,7 +46,7 @@ describe('releaseOnExit with work pending', function () {
 
   /** Starts the only voter, and returns it with the options of a holder. */
   async function startVoter(createVoter = createPeer) {
-    const shared = { cluster: uniqueCluster('release'), crashEvidence: 'off' } as const
+    const shared = { cluster: uniqueCluster('release'), secret, crashEvidence: 'off' } as const
     const next = await createVoter({
       ...shared,
       bootstrap: { expect: 1 },
@@ -215,8 +215,8 @@ describe('releaseOnExit with work pending', function () {
     })
   })
 
-  describe('beside a voter of 0.5.0', () => {
-    const release = useRelease('0.5.0')
+  describe('beside a voter of 0.10.0', () => {
+    const release = useRelease('0.10.0')
     const createVoter: typeof createPeer = async (options) =>
       (await import(release.quorate())).createPeer(options)
 
@@ -226,8 +226,8 @@ describe('releaseOnExit with work pending', function () {
       assertWaits('queued-write', { createVoter }, /with a file request pending/))
   })
 
-  describe('with a holder of 0.5.0', () => {
-    const release = useRelease('0.5.0')
+  describe('with a holder of 0.10.0', () => {
+    const release = useRelease('0.10.0')
 
     it('frees the lock at once', () => {
       const main = join(directory, 'released.mts')

@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { stopAll, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import { createPeer, type Peer, type PeerOptions } from 'quorate'
 import { lock, queue } from 'quorate/recipes'
@@ -26,12 +25,7 @@ describe('releaseOnExit without crash evidence', function () {
   })
 
   /** Starts two voters here and the holder as the third, and resolves when the holder has ended. */
-  async function endHolder(
-    ending: string,
-    own: Partial<PeerOptions>,
-    hasStorage = false,
-    createVoter = createPeer,
-  ) {
+  async function endHolder(ending: string, own: Partial<PeerOptions>, hasStorage = false) {
     const cluster = uniqueCluster('release')
     const optionsOf = (name: string): PeerOptions => ({
       cluster,
@@ -42,7 +36,7 @@ describe('releaseOnExit without crash evidence', function () {
       discovery: { lan: false, seeds: peers.map(({ address }) => address) },
       ...(hasStorage && { storage: { directory: join(directory, name) } }),
     })
-    for (const name of ['a', 'b']) peers.push(await createVoter(optionsOf(name)))
+    for (const name of ['a', 'b']) peers.push(await createPeer(optionsOf(name)))
     const [next] = peers as [Peer]
     const options = { ...optionsOf('holder'), releaseOnExit: true, priority: -1, ...own }
     const holder = startProcess('test/deploy/release-program.ts', JSON.stringify(options), ending)
@@ -103,17 +97,6 @@ describe('releaseOnExit without crash evidence', function () {
     const { code, output } = await endHolder('exit-that-throws', {})
     assert.equal(code, 8, output)
     assert.match(output, /the process goes on/)
-  })
-
-  describe('beside voters of 0.4.0', () => {
-    const release = useRelease('0.4.0')
-
-    it('frees the lock after the timeout, because they drop the notice', async () => {
-      const released: { createPeer: typeof createPeer } = await import(release.quorate())
-      await endHolder('throw', {}, false, released.createPeer)
-      assert.equal(marks('datagram-dropped-malformed'), 2)
-      assert.equal(marks('crash-expired'), 0)
-    })
   })
 
   it('listens for the exit only while a peer with the option runs', async () => {

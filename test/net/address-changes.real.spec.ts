@@ -101,8 +101,8 @@ describe("running peers with the host 'lan'", function () {
     await assert.doesNotReject(promisify(execFile)(command, words, { timeout: longMs }))
   })
 
-  describe('beside 0.4.0', () => {
-    const released = useRelease('0.4.0')
+  describe('beside 0.10.0', () => {
+    const released = useRelease('0.10.0')
 
     it('are followed by its leader, and get its pubsub again', async () => {
       hosts = new Hosts(2)
@@ -114,7 +114,7 @@ describe("running peers with the host 'lan'", function () {
       ])
       const [leader, learner] = hosts.peers as [PeerProcess, PeerProcess]
       assign(learner, '10.77.0.102')
-      await followed('the earlier release has followed')
+      await followed('the old peer has followed')
       const taken = async () => (await inspected(learner)).marks['gossip-taken'] ?? 0
       const before = await taken()
       const isTaking = async () => {

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { trackProcess } from '@quorate/test-support/leftovers'
 import { ip, Lan } from '@quorate/test-support/net/lan'
-import { useRelease, versions } from '@quorate/test-support/released'
+import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import type { PeerOptions } from 'quorate'
 import { startBehind } from '../integration/command/run.ts'
@@ -192,18 +192,16 @@ describe('finding the LAN', function () {
     }
   })
 
-  describe('beside earlier releases', () => {
-    const releases = versions.map(useRelease)
+  describe('beside 0.10.0', () => {
+    const release = useRelease('0.10.0')
 
-    it('finds each of them, and is found', async () => {
+    it('finds it, and is found', async () => {
       const current = startDiscovery(1)
       await current.prints(/in the group/)
-      for (const [i, release] of releases.entries()) {
-        const earlier = startDiscovery(2, 7400 + i, release.runtime())
-        await earlier.prints(/discovered 10\.77\.0\.1:7400/)
-        await current.prints(new RegExp(`discovered 10.77.0.2:${7400 + i}`))
-        earlier.child.kill()
-      }
+      const earlier = startDiscovery(2, 7400, release.runtime())
+      await earlier.prints(/discovered 10\.77\.0\.1:7400/)
+      await current.prints(/discovered 10\.77\.0\.2:7400/)
+      earlier.child.kill()
     })
   })
 })

@@ -16,8 +16,7 @@ const first = { bootstrap: { expect: 1 } }
 
 describe('devices that could form a second cluster', function () {
   this.timeout(240_000)
-  const released = useRelease('0.5.0')
-  const oldest = useRelease('0.1.0')
+  const released = useRelease('0.10.0')
   let hosts: Hosts
   let root: string
 
@@ -98,17 +97,9 @@ describe('devices that could form a second cluster', function () {
         await returned.stop()
       },
     })
-
-    // The recovery has added a field to the settings, which these releases do not know.
-    const listen = { host: hosts.lan.addressOf(1), port: 7_400 }
-    const storage = { directory: join(root, 'new') }
-    const old = await start(1, { ...sole, listen, storage }, oldest.program())
-    await hosts.write(old, [recovered])
-    await recovered.stop()
-    await hosts.write(await start(3, sole, released.program()), [ahead, old])
   })
 
-  it('hold an old image back beside members of 0.5.0, and keep its data', async () => {
+  it('hold an old image back beside members of 0.10.0, and keep its data', async () => {
     const [directory, image] = [join(root, '1'), join(root, 'image')]
     const alone = await start(1, first)
     await hosts.write(alone, [])

@@ -1,7 +1,6 @@
 /** The leader must see the end of three processes within its lease of 350 ms, so these tests run alone. */
 import assert from 'node:assert/strict'
 import { leaderFirst, type Replica, Replicas } from '@quorate/test-support/processes/replicas'
-import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import type { PeerOptions } from 'quorate'
 
@@ -22,21 +21,6 @@ describe("bootstrap 'auto' on one host", function () {
       )
     })
   }
-
-  describe('with replicas of 0.2.0', () => {
-    const release = useRelease('0.2.0')
-
-    it('a surviving one follows a leader that has made itself the only voter', async () => {
-      const current = replicas.start({ priority: 1 })
-      await replicas.held()
-      const program = release.replicaProgram()
-      const old = [1, 2, 3, 4].map(() => replicas.start({}, [], program))
-      // The start of four processes can cause an election, which a replica of 0.2.0 may win.
-      await allVote([current, ...old])
-      await until('the current release leads', () => current.lastWrite?.isLeader, 60_000)
-      await outliveThree([current, ...old])
-    })
-  })
 
   async function allVote(all: readonly Replica[]): Promise<void> {
     await replicas.writing()

@@ -13,7 +13,6 @@ import {
   text,
   uniqueCluster,
 } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions, QuorateError } from 'quorate'
 import { decodeTags } from 'quorate/cluster'
@@ -159,9 +158,9 @@ class Site {
   }
 
   /** Follows the steps in docs/how-to/recover.md. */
-  async readCopy(directory: string, create = createPeer): Promise<string | undefined> {
+  async readCopy(directory: string): Promise<string | undefined> {
     const options = { cluster: this.cluster, timing, discovery: { lan: false } }
-    await using reader = await create({ ...options, storage: { directory } })
+    await using reader = await createPeer({ ...options, storage: { directory } })
     await within('the recovery of the copy', reader.recover({ acceptDataLoss: true }), waitMs)
     return await ownerAt(reader)
   }
@@ -406,22 +405,5 @@ describe('two clusters of one name', function () {
     await within('the reader', reader.ready(), waitMs)
     const backup = await run(reader, 'backup', join(site.root, 'backup'))
     assert.equal(backup.code, 0, backup.stderr)
-  })
-
-  describe('and release 0.2.0', () => {
-    const released = useRelease('0.2.0')
-
-    it('it opens both a copy and the directory that holds it', async () => {
-      const old = await site.runOldCluster()
-      const young = await use(await site.startAll('new'), 'young')
-      await site.startAll('b', 'c')
-      const [moved] = young.peers as [Peer]
-      await joined(moved, old)
-      await site.untilStored(moved)
-      await site.stop()
-      const { createPeer: create } = await import(released.quorate())
-      assert.equal(await site.readCopy(site.copiesOf(moved)[0] as string, create), 'young')
-      assert.equal(await site.readCopy(join(site.root, 'new'), create), 'old')
-    })
   })
 })

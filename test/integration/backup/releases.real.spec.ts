@@ -1,24 +1,18 @@
-/** Backups and restores across releases, with the real code of 0.2.0. */
+/** Restores a backup of format 1, which has no nodes, and backups that have versions or nodes. */
 import assert from 'node:assert/strict'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
-import { queue } from '@quorate/recipes'
-import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-support/peers'
-import { PeerProcess } from '@quorate/test-support/processes/peer-process'
-import { useRelease } from '@quorate/test-support/released'
-import { until, within } from '@quorate/test-support/until'
+import { bytes, createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
+import { within } from '@quorate/test-support/until'
 import { errors, opcodes } from '@quorate/zookeeper'
 import type { Peer, PeerOptions } from 'quorate'
-import { envOf, run, start, startScript } from '../command/run.ts'
+import { run } from '../command/run.ts'
 import { clientOf, create, treeOf } from './nodes.ts'
 
-describe('A backup and 0.2.0', function () {
+describe('A restore', function () {
   this.timeout(120_000)
-  const release = useRelease('0.2.0')
   const peers: Peer[] = []
-  const processes: PeerProcess[] = []
   let folder: string
 
   beforeEach(() => {
@@ -26,7 +20,6 @@ describe('A backup and 0.2.0', function () {
   })
 
   afterEach(async () => {
-    await Promise.all(processes.splice(0).map((one) => one.kill()))
     await stopAll(peers.splice(0))
     rmSync(folder, { recursive: true })
   })
@@ -74,76 +67,16 @@ describe('A backup and 0.2.0', function () {
     assert.equal(peer.features.has('zookeeper-2'), false)
   })
 
-  it('keeps the versions of native keys, in a file that 0.2.0 restores too', async () => {
-    const [source, target, ofOld] = [await startPeer(), await startPeer(), await startPeer()]
+  it('keeps the versions of native keys', async () => {
+    const [source, target] = [await startPeer(), await startPeer()]
     const file = join(folder, 'backup')
     for (const value of ['1', '2', '3']) await source.state.set('/a', bytes(value))
     await succeed(source, 'backup', file)
     assert.doesNotMatch(await succeed(target, 'restore', file), /Warning/)
     assert.equal(target.state.local.get('/a')?.version, 3)
-    const OLD = fileURLToPath(release.command())
-    const env = { ...envOf(ofOld), OLD, FILE: file }
-    const { code, stderr } = await startScript(env, '"$NODE" "$OLD" restore "$FILE"').done
-    assert.equal(code, 0, stderr)
-    assert.equal(text((await ofOld.state.get('/a'))?.value), '3')
   })
 
-  it("beside a peer of 0.2.0, refuses a value that replaces a queue's active item", async () => {
-    const [source, target] = [await startPeer(), await startPeer()]
-    const file = join(folder, 'backup')
-    const jobs = queue(source, 'jobs').text
-    await jobs.put('first', { id: 'a' })
-    await jobs.take()
-    await jobs.put('second', { id: 'a', ifExists: 'replace' })
-    await succeed(source, 'backup', file)
-    const options = {
-      cluster: target.inspect().cluster.name,
-      discovery: { seeds: [target.address] },
-    }
-    const old = await PeerProcess.start(options, [], release.program())
-    processes.push(old)
-    await within('it joins', old.ask('ready'), 30_000)
-    const { code, stderr } = await run(target, 'restore', file)
-    assert.notEqual(code, 0)
-    assert.match(stderr, /ifExists: 'replace'.*upgrade every peer/)
-    assert.equal(await queue(target, 'jobs').get('a'), undefined)
-  })
-
-  it('beside a peer of 0.2.0, saves all, says what it cannot restore, and exposes nothing', async () => {
-    const peer = await startPeer()
-    const options = {
-      cluster: peer.inspect().cluster.name,
-      name: 'elder',
-      discovery: { seeds: [peer.address] },
-    }
-    const old = await PeerProcess.start(options, [], release.program())
-    processes.push(old)
-    await within('it joins', old.ask('ready'), 30_000)
-    const owner = await clientOf(peer)
-    await create(owner, '/open')
-    const open = (await run(peer, 'backup', '-')).bytes
-    await create(owner, '/private', { isPrivate: true })
-    const file = join(folder, 'backup')
-    await succeed(peer, 'backup', file)
-    assert.match(readFileSync(file, 'utf8'), /"scheme":"digest"/)
-    await peer.state.delete('/private')
-    await peer.state.delete('/open')
-
-    const refused = await run(peer, 'restore', file)
-    assert.equal(refused.code, 5)
-    assert.match(refused.stderr, /\/private.*elder.*--keys-only.*nothing has changed/)
-    const partial = await start(envOf(peer), ['restore', '-'], open).done
-    assert.equal(partial.code, 0)
-    assert.match(partial.stderr, /Warning: .*sequence counters.*elder/)
-    assert.deepEqual((await peer.state.children('/')).names, ['open'])
-    assert.match(
-      await succeed(peer, 'restore', file, '--replace', '--keys-only'),
-      /Warning: .*ACLs/,
-    )
-    assert.notEqual(await old.ask('state.get', '/private'), undefined)
-  })
-
-  it("restores to an 'auto' cluster whose directory keeps the nodes, and which 0.2.0 refuses", async () => {
+  it("restores to an 'auto' cluster whose directory keeps the nodes", async () => {
     const source = await startPeer()
     const owner = await clientOf(source)
     await create(owner, '/private', { isPrivate: true })
@@ -156,11 +89,6 @@ describe('A backup and 0.2.0', function () {
     await succeed(target, 'restore', join(folder, 'backup'))
     await target.stop()
 
-    const old = new PeerProcess(options, [], release.program())
-    processes.push(old)
-    const { code, message } = await until('it is refused', () => old.refusal, 30_000)
-    assert.equal(code, 'ERR_QUORATE_STORAGE')
-    assert.match(message, /format 5/)
     const client = await clientOf(await startPeer({ ...options, bootstrap: 'auto' }))
     assert.deepEqual(await treeOf(client), nodes)
     const { zxid } = await client.create('/later')

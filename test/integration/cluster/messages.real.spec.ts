@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
+import { secret, useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 
 async function untilAllMeet(peers) {
@@ -71,12 +71,17 @@ describe('messages on real peers', function () {
     })
   }
 
-  describe('beside 0.6.0', () => {
-    const release = useRelease('0.6.0')
+  describe('beside 0.10.0', () => {
+    const release = useRelease('0.10.0')
 
     it('keep their order in both directions, and none is older than its receiver', async () => {
       const earlier = await import(release.quorate())
-      const options = { cluster: uniqueCluster('messages'), transport: 'tcp', timing } as const
+      const options = {
+        cluster: uniqueCluster('messages'),
+        secret,
+        transport: 'tcp',
+        timing,
+      } as const
       await using peer = await createPeer({ ...options, worker: mayBeWorker })
       const { json } = peer.messages
       const own = listen(peer)
@@ -111,32 +116,5 @@ describe('messages on real peers', function () {
     assert.equal(await within('the leader answers', request('leader', 'leads', null), 60_000), true)
     await leader.stop()
     assert.equal((await within('the request ends', hanging, 60_000)).outcome, 'unknown')
-  })
-
-  describe('beside an earlier release', () => {
-    const release = useRelease('0.5.0')
-
-    it('skip its peers, and refuse a request to them', async () => {
-      const earlier = await import(release.quorate())
-      const options = { cluster: uniqueCluster('messages'), transport: 'tcp', timing } as const
-      await using old = await earlier.createPeer(options)
-      await using a = await createPeer(options)
-      await using b = await createPeer(options)
-      b.messages.handle('any', () => {})
-      await untilAllMeet([old, a, b])
-      const framesOf = (peer) => peer.inspect().network.framesIn
-      await untilHeard(a, b)
-      const before = framesOf(old)
-      for (let i = 0; i < 100; i++) {
-        await a.messages.text.broadcast('any', '')
-        await a.messages.text.request(b.id, 'any', '')
-      }
-      await assert.rejects(a.messages.text.request(old.id, 'any', ''), {
-        code: 'ERR_QUORATE_FEATURE_UNSUPPORTED',
-        outcome: 'not-applied',
-      })
-      // Membership may still exchange a few frames.
-      assert.ok(framesOf(old) - before < 10)
-    })
   })
 })

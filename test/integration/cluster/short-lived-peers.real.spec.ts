@@ -2,14 +2,11 @@
 import assert from 'node:assert/strict'
 import { bytes, createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { PeerProcess, startLimitMs } from '@quorate/test-support/processes/peer-process'
-import { useRelease } from '@quorate/test-support/released'
 import { within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
 
 describe('short-lived peers', function () {
   this.timeout(120_000)
-  const release = useRelease('0.2.0')
-  const programs = { 'this release': () => undefined, '0.2.0': release.program }
   const peers: Peer[] = []
   const processes: PeerProcess[] = []
 
@@ -27,18 +24,16 @@ describe('short-lived peers', function () {
     return { ...shared, discovery: { lan: false, seeds: peers.map(({ address }) => address) } }
   }
 
-  async function joinTwo(options: PeerOptions, program: URL | undefined): Promise<void> {
-    for (let i = 0; i < 2; i++) processes.push(await PeerProcess.start(options, [], program))
+  async function joinTwo(options: PeerOptions): Promise<void> {
+    for (let i = 0; i < 2; i++) processes.push(await PeerProcess.start(options))
     await within('they are ready', Promise.all(processes.map((one) => one.ask('ready'))), 40_000)
   }
 
-  for (const [name, program] of Object.entries(programs)) {
-    it(`of ${name} without bootstrap take no vote from live voters`, async () => {
-      await joinTwo(await bootstrapThree(), program())
-      const [first] = peers as [Peer]
-      assert.deepEqual([...first.inspect().voters].sort(), peers.map(({ id }) => id).sort())
-      await Promise.all(processes.map((one) => one.kill()))
-      await within('the voters write', first.state.set('/after', bytes('x')))
-    })
-  }
+  it('without bootstrap take no vote from live voters', async () => {
+    await joinTwo(await bootstrapThree())
+    const [first] = peers as [Peer]
+    assert.deepEqual([...first.inspect().voters].sort(), peers.map(({ id }) => id).sort())
+    await Promise.all(processes.map((one) => one.kill()))
+    await within('the voters write', first.state.set('/after', bytes('x')))
+  })
 })

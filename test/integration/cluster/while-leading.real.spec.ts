@@ -3,13 +3,11 @@ import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 
 describe('whileLeading on real peers', function () {
   this.timeout(120_000)
-  const release = useRelease('0.6.0')
 
   for (const worker of mayBeWorker ? [false, true] : [false]) {
     it(`ends before the next leader's call, after a transfer, a drain and a stop (worker: ${worker})`, async () => {
@@ -45,13 +43,12 @@ describe('whileLeading on real peers', function () {
       assert.deepEqual(events, ['start', 'end', 'start', 'end', 'start', 'end', 'start'])
     })
 
-    it(`saves what the handlers did, while a caller of 0.6.0 sees no failure (worker: ${worker})`, async () => {
-      const earlier = await import(release.quorate())
+    it(`saves what the handlers did, while a caller sees no failure (worker: ${worker})`, async () => {
       const options = { cluster: uniqueCluster('leading'), timing: 'wan', transport: 'tcp' }
       const start = () => createPeer({ ...options, bootstrap: { expect: 3 }, worker })
       await using stack = new AsyncDisposableStack()
       const peers = (await Promise.all([start(), start(), start()])).map((one) => stack.use(one))
-      const caller = stack.use(await earlier.createPeer({ ...options, voter: false }))
+      const caller = stack.use(await createPeer({ ...options, voter: false }))
       await within(
         'all are ready',
         Promise.all([...peers, caller].map((one) => one.ready())),

@@ -1,14 +1,11 @@
 import assert from 'node:assert/strict'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import { envOf, run, start } from './run.ts'
 
 describe("a leader that runs none of the application's work", function () {
   this.timeout(120_000)
-  const release = useRelease('0.6.0')
 
   /** Starts a peer with `whileLeading`, which records its warnings about it. */
   async function worker(options, warnings) {
@@ -68,15 +65,5 @@ describe("a leader that runs none of the application's work", function () {
       assert.match(text, /keen\s+waits\s+to\s+take\s+over/)
       assert.doesNotMatch(text, /higher\s+priority/)
     }
-  })
-
-  it('causes no warning if its release does not say what it runs', async () => {
-    const earlier = await import(release.quorate())
-    const options = { cluster: uniqueCluster('stranded'), voters: 1, transport: 'tcp' }
-    const warnings = []
-    await using _leader = await earlier.createPeer({ ...options, bootstrap: { expect: 1 } })
-    await using _learner = await worker(options, warnings)
-    await sleep(7_000)
-    assert.deepEqual(warnings, [])
   })
 })

@@ -1,14 +1,10 @@
 import assert from 'node:assert/strict'
 import { lock } from '@quorate/recipes'
-import { transport } from '@quorate/test-support/each-transport'
-import { bytes, createPeer, uniqueCluster } from '@quorate/test-support/peers'
-import { PeerProcess } from '@quorate/test-support/processes/peer-process'
-import { isBefore, useRelease, versions } from '@quorate/test-support/released'
+import { bytes } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { serveDashboard } from 'quorate/dashboard'
 import { createTestCluster } from 'quorate/testing'
 import { act, token, view } from './client.ts'
-import { logger } from './outage-fixture.ts'
 
 /** Polls the overview until the outage has this cause. */
 function overviewWith(url: string, cause: string | undefined) {
@@ -87,54 +83,4 @@ describe('The dashboard in an outage', function () {
     await cluster.peers[0]!.stop()
     assert.equal((await overviewWith(dashboard.url, 'stopped')).freshness, 'stale')
   })
-
-  // Later releases answer reports, so their state is known.
-  for (const version of versions.filter((one) => isBefore(one, '0.3.0'))) {
-    describe(`beside a survivor of ${version}`, () => {
-      const released = useRelease(version)
-
-      it('shows what it cannot know as unknown', async () => {
-        const shared = { cluster: uniqueCluster('old'), transport }
-        const start = (name: string, seeds: string[]) => {
-          const options = {
-            ...shared,
-            name,
-            bootstrap: { expect: 2 },
-            discovery: { lan: false, seeds },
-          }
-          return PeerProcess.start(options, [], released.program())
-        }
-        const survivor = await start('old', [])
-        const victim = await start('victim', [survivor.address])
-        await survivor.ask('state.set', '/a', bytes('1'))
-        await victim.kill()
-        await until('there is no leader', async () => (await survivor.leader()) === undefined)
-        const discovery = { lan: false, seeds: [survivor.address] }
-        await using observer = await createPeer({ ...shared, voter: false, discovery, logger })
-        await using dashboard = await serveDashboard(observer)
-
-        // The cause is also unknown while the observer has reached no peer.
-        await until('the observer knows the survivor', () =>
-          observer.members.list().some(({ name }) => name === 'old'),
-        )
-        const { quorum, store, outage } = await overviewWith(dashboard.url, 'unknown')
-        assert.deepEqual(quorum, { isAvailable: false, voters: null, up: null })
-        assert.deepEqual(store, { keys: null, bytes: null, revision: null })
-        assert.match(outage.summary, /old cannot be asked/)
-        const { role, revision, note } = outage.reachable[0]
-        assert.deepEqual(
-          [outage.missing, role, revision, note],
-          [null, 'voter', null, 'earlier release'],
-        )
-        assert.match(
-          outage.steps.join(),
-          version === '0.1.0' ? /peer\.recover\(/ : /quorate recover old/,
-        )
-        const queue = await view(dashboard.url, { view: 'queue', name: 'mail' })
-        assert.deepEqual([queue.freshness, queue.waiting], ['unknown', null])
-        assert.equal(survivor.exit, undefined)
-        await survivor.kill()
-      })
-    })
-  }
 })

@@ -7,10 +7,9 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { lanTiming } from '@quorate/kernel'
 import { clockFrom, openPorts } from '@quorate/runtime'
-import { onTcpAlone, transport } from '@quorate/test-support/each-transport'
+import { transport } from '@quorate/test-support/each-transport'
 import { bytes, createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { PeerProcess } from '@quorate/test-support/processes/peer-process'
-import { useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import { onPorts, Peer, type PeerOptions } from 'quorate'
 import { start } from '../command/run.ts'
@@ -208,39 +207,6 @@ describe('quorate doctor', function () {
     const { code, stderr } = await start(env(), ['doctor', '--skip', 'udp,clock']).done
     assert.match(stderr, /no check clock; use quorum, /)
     assert.equal(code, 2)
-  })
-
-  onTcpAlone('beside earlier releases', 'one transport is enough', () => {
-    const releases = [useRelease('0.1.0'), useRelease('0.2.0')]
-
-    it('finds mixed versions, says what it could not check, and does them no harm', async () => {
-      const bootstrap = { expect: 3 }
-      const current = await add('current', { bootstrap })
-      const options = { cluster, bootstrap, discovery: { lan: false, seeds: [current.address] } }
-      const starting = releases.map(({ program }, i) =>
-        PeerProcess.start({ ...options, name: `old${i + 1}` }, [], program()),
-      )
-      processes.push(...(await Promise.all(starting)))
-      await within('ready', Promise.all(processes.map((old) => old.ask('ready'))), waitMs)
-
-      // One at a time, because each command is a peer that the other would examine.
-      const mixed = await doctor()
-      const rest = await doctor('--skip', `versions,${ofLoad}`)
-
-      const text = problemOf(mixed, 'versions', ['old1', 'old2'])
-      assert.match(
-        text,
-        /0\.1\.0 \(old1\), 0\.2\.0 \(old2\), [\d.]+ \(current\).*upgrade old1, old2/,
-      )
-      const gap = rest.unchecked.find(({ reason }) => reason.includes('before 0.3.0'))
-      assert.deepEqual(gap?.checks, ['clocks', 'udp', 'tcp', 'keys'])
-      assert.deepEqual([rest.code, rest.problems, rest.checks.tolerance], [8, [], 'ok'])
-      for (const old of processes) {
-        await within('a write', old.ask('state.set', '/key', bytes(old.name)), waitMs)
-        const { marks } = await old.ask<{ marks: Record<string, number> }>('inspect')
-        assert.equal(marks['message-unreadable'], undefined)
-      }
-    })
   })
 })
 

@@ -8,8 +8,7 @@ import { join } from 'node:path'
 import { connect } from 'node:tls'
 import { lock } from '@quorate/recipes'
 import { onEachThread } from '@quorate/test-support/each-thread'
-import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
+import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { errors, opcodes } from '@quorate/zookeeper'
 import type { Peer } from 'quorate'
@@ -211,41 +210,5 @@ onEachThread('access to a gateway', function (worker) {
       await assert.rejects(serve({ keyFile: member.keyFile }), /keyFile must be the key of/)
       await assert.rejects(serve({ caFile }), /caFile must be a PEM file/)
     })
-  })
-})
-
-describe('a super user beside a peer of 0.2.0', function () {
-  this.timeout(90_000)
-  const release = useRelease('0.2.0')
-  const peers: Peer[] = []
-  after(() => stopAll(peers))
-
-  it('writes as any client until the old peer has left, and the warning names that peer', async () => {
-    const released: { createPeer: typeof createPeer } = await import(release.quorate())
-    const options = {
-      cluster: uniqueCluster('access'),
-      transport: 'tcp',
-      timing: { sessionTimeoutMs: 15_000 },
-    } as const
-    const fresh = await createPeer({ ...options, bootstrap: { expect: 1 }, logger })
-    const old = await released.createPeer({ ...options, discovery: { seeds: [fresh.address] } })
-    peers.push(fresh, old)
-    await Promise.all([fresh.ready(), old.ready()])
-    await using gateway = await serveZooKeeper(fresh, {
-      listen: 0,
-      superUsers: [digestOf('a', 'b')],
-    })
-    const client = await RawClient.connect(gateway.address)
-    await client.auth('a:b')
-    const readOnly = await client.call(opcodes.create, (out) =>
-      out.text('/a').text('1').int(1).int(1).text('world').text('anyone').int(0),
-    )
-    assert.equal(readOnly.error, errors.ok)
-    const set = async () =>
-      (await client.call(opcodes.setData, (out) => out.text('/a').text('2').int(-1))).error
-    assert.equal(await set(), errors.noPermission)
-    await warned(new RegExp(`zookeeper-2.*${old.id}`))
-    await old.stop()
-    await until('the super user may write', async () => (await set()) === errors.ok, 30_000)
   })
 })

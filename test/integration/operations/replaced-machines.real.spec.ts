@@ -5,16 +5,14 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
+import { secret, useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import { healthChecks } from 'quorate/metrics'
 
 describe('replicas with storage', function () {
   this.timeout(120_000)
-  const release = useRelease('0.7.0')
-  const latest = useRelease('0.8.0')
+  const release = useRelease('0.10.0')
   const peers = []
-  const reasons = []
   let folder: string
   let cluster: string
 
@@ -29,11 +27,8 @@ describe('replicas with storage', function () {
   })
 
   async function start(name, options = {}, create = createPeer) {
-    const ignore = () => {}
-    const warn = ({ reason }) => reasons.push(reason)
-    const logger = { debug: ignore, info: ignore, warn, error: ignore }
     const storage = { directory: join(folder, name) }
-    const common = { cluster, name, storage, logger, transport: 'tcp', bootstrap: { expect: 3 } }
+    const common = { cluster, secret, name, storage, transport: 'tcp', bootstrap: { expect: 3 } }
     peers.push(await create({ ...common, ...options }))
     return peers.at(-1)
   }
@@ -68,19 +63,7 @@ describe('replicas with storage', function () {
     assert.ok(voters.includes(peer.id) && !voters.includes(drained.id), `voters: ${voters}`)
   })
 
-  it('say why they wait while a leader of an earlier release keeps a stopped voter', async () => {
-    const [old] = await startThree((await import(latest.quorate())).createPeer)
-    await old.stop()
-    const peer = await start('new')
-    // The vote stays for a safety period, and an abort reports the reason at once.
-    await until('it says why it waits', async () => {
-      await peer.ready({ signal: AbortSignal.timeout(100) }).catch(() => {})
-      return reasons.some((reason) => /1 of 3 voters are missing or stopping/.test(reason))
-    })
-    await within('it is ready', peer.ready(), 30_000)
-  })
-
-  it('become ready on an empty disk under a leader of an earlier release', async () => {
+  it('become ready on an empty disk under a leader of 0.10.0', async () => {
     await startThree((await import(release.quorate())).createPeer)
     await within('it is ready', (await start('new')).ready(), 30_000)
   })

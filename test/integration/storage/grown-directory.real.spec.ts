@@ -1,20 +1,17 @@
-/** 0.5.0 fills a real disk by overwriting a few keys. The upgrade must free it. */
+/** Overwriting a few keys must not fill a real disk. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, statfsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
-import { until } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
 import { mayMount, SmallDisk } from './small-disk.ts'
 
 const diskMiB = 144
 const keys = 16
 
-describe('a directory that has grown under 0.5.0', function () {
+describe('a directory whose keys are overwritten', function () {
   this.timeout(180_000)
-  const release = useRelease('0.5.0')
   let disk: SmallDisk
 
   before(function () {
@@ -52,8 +49,7 @@ describe('a directory that has grown under 0.5.0', function () {
     )
   }
 
-  it('shrinks on a full disk, stays small, and still opens under 0.5.0', async () => {
-    const released = await import(release.quorate())
+  it('stays small, and opens with the latest values', async () => {
     const options: PeerOptions = {
       cluster: uniqueCluster('grown'),
       bootstrap: { expect: 1 },
@@ -62,23 +58,15 @@ describe('a directory that has grown under 0.5.0', function () {
     }
     let round = 0
     {
-      await using old: Peer = await released.createPeer(options)
-      await old.ready()
-      while (usedMiB() < diskMiB - 48) await overwrite(old, ++round)
-    }
-    disk.fill()
-    {
       await using peer = await createPeer(options)
-      await assertHolds(peer, round)
-      disk.free()
-      await until('the directory has shrunk', () => usedMiB() < 48, 30_000)
+      await peer.ready()
       // Write as much as the whole disk holds.
       for (let i = 0; i < 4 * diskMiB; i++) {
         await overwrite(peer, ++round)
         assert.ok(usedMiB() < 96, `${usedMiB()} MiB are used`)
       }
     }
-    await using back: Peer = await released.createPeer(options)
-    await assertHolds(back, round)
+    await using again = await createPeer(options)
+    await assertHolds(again, round)
   })
 })

@@ -4,9 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
-import { transport } from '@quorate/test-support/each-transport'
 import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
 
@@ -111,16 +109,4 @@ describe('a peer that restarts on its directory', function () {
       assert.equal(await outcome, 'ready')
     })
   }
-
-  describe('with 0.4.0', () => {
-    const release = useRelease('0.4.0')
-
-    it('opens a directory that has hints', async () => {
-      const old: { createPeer: typeof createPeer } = await import(release.quorate())
-      assert.equal(
-        await read(await start('b', { ...via(running), transport }, old.createPeer)),
-        'kept',
-      )
-    })
-  })
 })

@@ -1,4 +1,4 @@
-/** Socket.IO replicas and emitters of earlier releases beside current ones, on real peers. */
+/** Socket.IO replicas and emitters of 0.10.0 beside current ones, on real peers. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
@@ -6,21 +6,22 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { transport } from '@quorate/test-support/each-transport'
 import { trackPeer } from '@quorate/test-support/leftovers'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
-import { useRelease } from '@quorate/test-support/released'
+import { secret, useRelease } from '@quorate/test-support/released'
 import { until } from '@quorate/test-support/until'
 import { createAdapter, createEmitter } from 'quorate/socket.io'
 import { Server } from 'socket.io'
 import { io as connect } from 'socket.io-client'
 
-describe('Socket.IO beside a replica of 0.7.0', function () {
+describe('Socket.IO beside a replica of 0.10.0', function () {
   this.timeout(90_000)
-  const released = useRelease('0.7.0')
+  const released = useRelease('0.10.0')
 
   it('shares events, calls and rooms, and gets all 40 MiB of a script that stops at once', async () => {
     const [cluster, seeds, warnings, got] = [uniqueCluster('socket-io'), [], [], [[], []]]
     const warn = (fields, text) => 'topic' in fields && warnings.push(text)
     const options = () => ({
       cluster,
+      secret,
       transport,
       listen: { host: '127.0.0.1', port: 0 },
       discovery: { lan: false, seeds: [...seeds] },
@@ -69,9 +70,9 @@ describe('Socket.IO beside a replica of 0.7.0', function () {
   })
 })
 
-describe('Socket.IO beside replicas and emitters of 0.8.0', function () {
+describe('Socket.IO beside replicas and emitters of 0.10.0', function () {
   this.timeout(90_000)
-  const released = useRelease('0.8.0')
+  const released = useRelease('0.10.0')
 
   it('passes the events of scripts and of replicas that stop, and calls no onLoss', async () => {
     const old = { ...(await import(released.quorate())), ...(await import(released.socketIo())) }
@@ -82,6 +83,7 @@ describe('Socket.IO beside replicas and emitters of 0.8.0', function () {
       trackPeer(
         await release.createPeer({
           cluster,
+          secret,
           transport,
           listen: { host: '127.0.0.1', port: 0 },
           discovery: { lan: false, seeds: [...seeds] },

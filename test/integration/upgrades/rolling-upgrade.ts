@@ -1,4 +1,4 @@
-/** Three processes of an earlier release, and an observer that holds a lock and keeps writing. */
+/** Three processes of a release, and an observer that holds a lock and keeps writing. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -7,7 +7,7 @@ import { setTimeout } from 'node:timers/promises'
 import { lock } from '@quorate/recipes'
 import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
 import { PeerProcess } from '@quorate/test-support/processes/peer-process'
-import type { Released } from '@quorate/test-support/released'
+import { type Released, secret } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
 
@@ -60,7 +60,12 @@ export class RollingUpgrade implements AsyncDisposable {
     )
     const ready = Promise.all(this.#old.map((one) => one.ask('ready')))
     await within('they bootstrap', ready, 60_000)
-    this.client = await createPeer({ cluster: this.#cluster, voter: false, transport: 'tcp' })
+    this.client = await createPeer({
+      cluster: this.#cluster,
+      secret,
+      voter: false,
+      transport: 'tcp',
+    })
     await within('the observer joins', this.client.ready(), 30_000)
     await this.#allVote()
     this.#clusterId = this.client.state.cursor.cluster
@@ -74,6 +79,7 @@ export class RollingUpgrade implements AsyncDisposable {
     const { store, bootstrap, hasList = false } = this.#setup
     const options: PeerOptions = {
       cluster: this.#cluster,
+      secret,
       name,
       bootstrap,
       priority,

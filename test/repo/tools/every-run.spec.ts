@@ -38,6 +38,6 @@ describe('every run of CI', () => {
     assert.match('a token that does not grow is noticed', new RegExp(without))
     assert.ok(readFileSync(chaos, 'utf8').includes('} is noticed`'))
     const everything = planOf(['--long', '--everything']).jobs
-    assert.ok(everything.every((job) => !job.without && !job.releases && !job.isSample))
+    assert.ok(everything.every((job) => !job.without && !job.isSample))
   })
 })

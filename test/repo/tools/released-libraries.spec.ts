@@ -1,16 +1,12 @@
 import assert from 'node:assert/strict'
 import { needsReleasedLibraries } from '@quorate/tools/releases/libraries'
 
-describe('the libraries of earlier releases', () => {
+describe('the libraries of a release', () => {
   it('are needed by a test that runs a release', () => {
-    assert.ok(needsReleasedLibraries('test/integration/upgrades/upgrade-from-0.1.0.real.spec.ts'))
+    assert.ok(needsReleasedLibraries('test/integration/upgrades/rolling-upgrade.real.spec.ts'))
   })
 
-  it('are needed by a test that only compiles a release', () => {
-    assert.ok(needsReleasedLibraries('test/repo/compatibility/released-types.real.spec.ts'))
-  })
-
-  it('are not needed by a test that reads recorded names', () => {
-    assert.ok(!needsReleasedLibraries('test/repo/compatibility/released-names.spec.ts'))
+  it('are not needed by a test that opens stored data', () => {
+    assert.ok(!needsReleasedLibraries('test/integration/upgrades/stored-data.real.spec.ts'))
   })
 })

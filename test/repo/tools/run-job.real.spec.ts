@@ -62,10 +62,10 @@ describe('a job', function () {
   })
 
   it('leaves out and counts the tests whose titles match, and passes its settings to the others', async () => {
-    const source = `${two}; console.log('note:', process.env.QUORATE_TEST_RELEASES, process.env.QUORATE_CHECK_EVERY_STEP)`
-    const job = { without: 'st$', releases: 'first-and-latest', checksEveryStep: true }
+    const source = `${two}; console.log('note:', process.env.QUORATE_CHECK_EVERY_STEP)`
+    const job = { without: 'st$', checksEveryStep: true }
     const report = reportOf('one', await run(source, [], {}, job), false)
-    assert.match(report, /^one: 1 ok, 1 left out.*\nnote: first-and-latest 1$/)
+    assert.match(report, /^one: 1 ok, 1 left out.*\nnote: 1$/)
   })
 
   it('leaves out the listed slow tests, and measures the others without the hooks of their suite', async () => {

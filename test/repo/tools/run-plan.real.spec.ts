@@ -72,7 +72,6 @@ describe('a test run', function () {
       { grep: 'x' },
       { slowTests: 'x' },
       { without: 'x' },
-      { releases: 'first-and-latest' },
       { checksEveryStep: undefined },
       { transport: 'quic' },
     ]

@@ -9,7 +9,6 @@ export type Version = keyof typeof commits
 
 const ownGroups = ['single', 'idle', 'get'] as const
 const headlineGroups = [...new Set(headlineRows.map(({ group }) => group))]
-/** The first release has no single package. */
 const versions = Object.keys(commits) as Version[]
 
 export interface Arguments {

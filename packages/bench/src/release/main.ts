@@ -27,7 +27,7 @@ import { getOneKey } from './get.ts'
 import { idleWithLan, idleWithWorker } from './idle.ts'
 import { runJobs } from './job.ts'
 import { alternate, type Paired, pairedCells, pairedHead } from './paired.ts'
-import { canRun, headlineRows, sharesCluster, singleRows, usualRoundsOf } from './rows.ts'
+import { headlineRows, sharesCluster, singleRows, usualRoundsOf } from './rows.ts'
 import { writeOneKey } from './script.ts'
 
 const singleRounds = { unmeasured: 6, measured: 21 }
@@ -56,7 +56,7 @@ if (wanted.has('single')) await measureSingles()
 await measureHeadlines()
 await endKept()
 if (wanted.has('idle')) await run(idleWithLan)
-if (wanted.has('idle') && canRun(version, 'datacenter')) await run(idleWithWorker)
+if (wanted.has('idle')) await run(idleWithWorker)
 if (wanted.has('get')) await run(getOneKey)
 if (wanted.has('script')) await run(writeOneKey)
 if (wanted.has('job')) await run(runJobs)
@@ -93,8 +93,7 @@ async function measureHeadlines(): Promise<void> {
   const line = wanted.has('delay') && (whyNoNamespace ?? startDelayLine(directory, impairment))
   for (const row of headlineRows.filter(({ group }) => wanted.has(group))) {
     const leaveOut = (why: string) => console.log(`"${row.figures[0]?.label}" is left out: ${why}`)
-    if (!canRun(version, row.variant)) leaveOut(`${version} lacks its options`)
-    else if (row.group === 'delay' && typeof line === 'string') leaveOut(line)
+    if (row.group === 'delay' && typeof line === 'string') leaveOut(line)
     else {
       if (!sharesCluster(row)) await endKept()
       const all = await measure(row, rounds ?? usualRoundsOf(row))

@@ -5,18 +5,8 @@ import type { Series } from '../compare/failover/series.ts'
 import { lockRows } from '../compare/lock-rows.ts'
 import { isHeadline } from '../compare/report/headline.ts'
 import { load, milliseconds, type Row, rows } from '../compare/rows.ts'
-import type { Variant } from '../compare/systems/system.ts'
 import { workload } from '../compare/trials.ts'
 import { threadsCpuMs } from '../harness/machine.ts'
-
-/** The first release that has a variant's options. */
-const firstVersions: Partial<Record<Variant, string>> = {
-  datacenter: '0.4.0',
-  throws: '0.5.0',
-  short: '0.4.0',
-  lifelines: '0.8.0',
-  'lifelines-throws': '0.8.0',
-}
 
 export const singleRows: readonly Row[] = [
   single('one write at a follower', 'set'),
@@ -35,11 +25,6 @@ export const headlineRows: readonly (Row | Series)[] = [
 
 export function sharesCluster(row: Row | Series): boolean {
   return 'cluster' in row && row.cluster === 'kept' && row.variant === undefined
-}
-
-export function canRun(version: string, variant: Variant | undefined): boolean {
-  const first = variant && firstVersions[variant]
-  return first === undefined || version.localeCompare(first, 'en', { numeric: true }) >= 0
 }
 
 /** A row that starts a cluster for each sample gets fewer rounds, and a failover only one. */

@@ -25,7 +25,7 @@ describe('release benchmark: arguments', () => {
   })
 
   it('names an invalid value and the valid ones', () => {
-    assert.throws(() => readArguments(['--against=0.1.0']), /0.1.0: expected one of 0.2.0,/)
+    assert.throws(() => readArguments(['--against=0.1.0']), /0.1.0: expected one of 0.10.0/)
     assert.throws(() => readArguments(['--rows=stop']), /stop: expected one of single,/)
     for (const wrong of ['0', '1.5', 'many', '']) {
       assert.throws(() => readArguments([`--rounds=${wrong}`]), /whole number from 1/)

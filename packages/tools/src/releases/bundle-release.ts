@@ -2,7 +2,7 @@
  * Bundles an unpacked release, so that its processes strip no types and load a few files instead of
  * libp2p's seven hundred. Unlike the package's build, this edits no library.
  */
-import { existsSync, rmSync, writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build } from 'esbuild'
 import { manifestIn } from '../workspace.ts'
@@ -10,8 +10,8 @@ import { manifestIn } from '../workspace.ts'
 /** The libraries that have binaries. */
 const external = ['classic-level', '@chainsafe/libp2p-quic', 'esbuild']
 
-/** The program of the worker thread: up to 0.3.0, and since. */
-const threads = ['quorate/src/worker/thread.ts', 'peer/src/worker/thread.ts']
+/** The program of the worker thread. */
+const thread = 'peer/src/worker/thread.ts'
 
 /** CommonJS libraries `require` built-in modules. */
 const defineRequire =
@@ -22,19 +22,17 @@ const defineRequire =
  * their classes, and the folder can be moved afterwards. The dashboard cannot serve its page, which
  * it builds from the sources.
  *
- * @param entryPoints Paths below `folder/packages`, by name. One that the release lacks is left out.
+ * @param entryPoints Paths below `folder/packages`, by name.
  */
 export async function bundleRelease(
   folder: string,
   entryPoints: Readonly<Record<string, string>>,
 ): Promise<void> {
   const packages = join(folder, 'packages')
-  const sources = [
-    ...Object.entries(entryPoints),
-    ...threads.map((path) => ['thread', path] as const),
-  ]
-    .map(([name, path]) => ({ in: join(packages, path), out: name }))
-    .filter((entry) => existsSync(entry.in))
+  const sources = Object.entries({ ...entryPoints, thread }).map(([name, path]) => ({
+    in: join(packages, path),
+    out: name,
+  }))
   await build({
     absWorkingDir: folder,
     entryPoints: sources,
@@ -49,7 +47,7 @@ export async function bundleRelease(
     target: 'node22',
     logLevel: 'error',
   })
-  // A peer finds its worker thread through this manifest. From 0.3.0 on, `--version` reads it too.
+  // A peer finds its worker thread through this manifest. `--version` reads it too.
   const { version } = manifestIn(join(packages, 'quorate'))
   const manifest = { version, type: 'module', imports: { '#thread': './dist/thread.js' } }
   writeFileSync(join(folder, 'package.json'), JSON.stringify(manifest))

@@ -40,5 +40,5 @@ export function reduced(job: Job, commit: string): Job[] {
     return partsOf(job).map((one) => ({ ...one, name: `${one.name}, turn ${turn}`, turn }))
   }
   const hasSabotage = job.files.some((file) => matchesAny(file, sabotaging))
-  return [{ ...job, releases: 'first-and-latest', ...(hasSabotage && { without: sabotageTitles }) }]
+  return [hasSabotage ? { ...job, without: sabotageTitles } : job]
 }

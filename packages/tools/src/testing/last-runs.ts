@@ -43,7 +43,7 @@ export function failedJobs(file: string): Job[] {
 }
 
 function covers(job: Job, failed: Job): boolean {
-  const limits = ['part', 'turn', 'grep', 'slowTests', 'without', 'releases'] as const
+  const limits = ['part', 'turn', 'grep', 'slowTests', 'without'] as const
   return (
     (job.transport === 'quic') === (failed.transport === 'quic') &&
     (job.checksEveryStep || !failed.checksEveryStep) &&

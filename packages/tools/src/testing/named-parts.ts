@@ -10,11 +10,7 @@ const patternsOf = {
   simulator: ['packages/simulator/**'],
   model: ['test/model/**'],
   recipes: ['packages/recipes/**', 'test/chaos/**'],
-  releases: [
-    'test/integration/upgrades/**',
-    'test/integration/*/{earlier-releases,released-*}.*',
-    'test/repo/compatibility/**',
-  ],
+  releases: ['test/integration/upgrades/**'],
   network: ['test/{kubernetes,net}/**'],
   zookeeper: ['test/zookeeper/**'],
   platforms: [

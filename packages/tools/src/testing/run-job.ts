@@ -81,7 +81,6 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
   const forTests = {
     ...(job.transport && { QUORATE_TRANSPORT: job.transport }),
     ...(job.checksEveryStep && { QUORATE_CHECK_EVERY_STEP: '1' }),
-    QUORATE_TEST_RELEASES: job.releases ?? 'all',
   }
   // Mocha would add these options to ours, so a forgotten filter would leave tests out unnoticed.
   // If CI itself runs in a pod, each peer without a host would warn.

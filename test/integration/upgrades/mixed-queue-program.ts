@@ -1,4 +1,4 @@
-/** A process of an earlier release that puts, takes and processes the items of the queue `jobs` on request. */
+/** A process of 0.10.0 that puts, takes and processes the items of the queue `jobs` on request. */
 import { report } from '@quorate/test-support/processes/parent'
 
 export type Request =
