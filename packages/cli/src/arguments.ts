@@ -1,6 +1,7 @@
 /** Parses the values of flags and arguments. The peer checks their ranges. */
 import { maxTimerMs, parsers } from '@quorate/peer/internal'
 import { InvalidArgumentError } from 'commander'
+import millisecondsIn, { type StringValue } from 'ms'
 
 /** Makes commander report the refusal of a parser that `optionsFromEnv` shares. */
 function forFlag<Value>(parse: (text: string) => Value): (text: string) => Value {
@@ -26,19 +27,11 @@ export const parseListen = forFlag(parsers.parseListen)
 export type Listen = parsers.Listen
 export type TimingFlag = ReturnType<typeof parseTiming>
 
-const unitsMs: Readonly<Record<string, number>> = {
-  ms: 1,
-  s: 1_000,
-  m: 60_000,
-  h: 3_600_000,
-  d: 86_400_000,
-}
-
 /** Parses `500ms`, `1.5s`, `2m`, `1h` or `7d` into milliseconds. A bare number means seconds. */
 export function parseDuration(text: string): number {
-  const [, amount, unit = 's'] = /^(\d+(?:\.\d+)?)\s*(ms|s|m|h|d)?$/.exec(text.trim()) ?? []
-  if (amount === undefined) throw new InvalidArgumentError('Use a duration such as 500ms or 10s.')
-  return Math.round(Number(amount) * (unitsMs[unit] as number))
+  const ms = text.trim() && millisecondsIn(text.trim().replace(/\d$/, '$&s') as StringValue)
+  if (typeof ms === 'number' && ms >= 0) return Math.round(ms)
+  throw new InvalidArgumentError('Use a duration such as 500ms or 10s.')
 }
 
 /** Parses a duration that a timer will wait for. */

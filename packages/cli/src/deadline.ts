@@ -1,4 +1,5 @@
 /** Signals that limit how long the command waits. */
+import { setTimeout } from 'node:timers/promises'
 import { realTime } from '@quorate/peer'
 
 /** Runs `work` with a signal that aborts with `signal`, or with `reason()` after `ms`. */
@@ -17,13 +18,5 @@ export async function withDeadline<T>(
 
 /** Resolves after `ms`, or as soon as `signal` aborts. */
 export function pause(ms: number, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const end = () => {
-      realTime.clearTimeout(timer)
-      signal?.removeEventListener('abort', end)
-      resolve()
-    }
-    const timer = realTime.setTimeout(end, ms)
-    signal?.addEventListener('abort', end)
-  })
+  return setTimeout(ms, undefined, { signal }).catch(() => {})
 }

@@ -20,18 +20,13 @@ export async function readStdin(): Promise<Buffer> {
   return Buffer.concat(chunks)
 }
 
-function utf16Of(value: Buffer): string | undefined {
-  return { fffe: 'utf-16le', feff: 'utf-16be' }[value.subarray(0, 2).toString('hex')]
-}
-
 /** Whether the value starts like a JSON object, or like an array of objects or strings. */
 export function looksLikeJson(value: Buffer): boolean {
-  return /^\s*(\{|\[\s*["{[])/.test(new TextDecoder(utf16Of(value)).decode(value.subarray(0, 256)))
+  return /^\s*(\{|\[\s*["{[])/.test(new TextDecoder().decode(value.subarray(0, 256)))
 }
 
 /** Says why peers cannot read the value as JSON. It quotes nothing, because values may be secret. */
 export function jsonProblem(value: Buffer): string | undefined {
-  if (utf16Of(value) !== undefined) return 'the value is UTF-16; save the file as UTF-8'
   try {
     JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(value))
     return undefined

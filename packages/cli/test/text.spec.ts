@@ -11,17 +11,24 @@ describe('Text in the command', () => {
   })
 
   it('gives the same secret however an editor saved it', () => {
-    const utf16 = Buffer.from('\ufeffsecret\r\n', 'utf16le')
-    const files = ['secret\n', '\ufeffsecret\r\n'].map((text) => Buffer.from(text))
-    for (const file of [...files, utf16, Buffer.from(utf16).swap16()]) {
-      assert.equal(secretFile.decodeSecret(file), 'secret')
+    for (const text of ['secret\n', '\ufeffsecret\r\n']) {
+      assert.equal(secretFile.secretIn(Buffer.from(text)), 'secret')
     }
-    assert.deepEqual(secretFile.decodeSecret(Buffer.of(200, 10)), Uint8Array.of(200, 10))
+    assert.deepEqual(secretFile.secretIn(Buffer.of(200, 10)), Uint8Array.of(200, 10))
+  })
+
+  it('never takes a secret in UTF-16 for a binary one', () => {
+    const utf16 = Buffer.from('\ufeffsecret\r\n', 'utf16le')
+    for (const file of [utf16, Buffer.from(utf16).swap16()]) {
+      assert.throws(() => secretFile.secretIn(file), /UTF-16; save it as UTF-8/)
+    }
   })
 
   it('has durations and addresses as people type them', () => {
     assert.deepEqual(['250ms', '1.5', '2m'].map(parseDuration), [250, 1_500, 120_000])
-    assert.throws(() => parseDuration('soon'), /500ms/)
+    for (const wrong of ['soon', '', ' ', '-1', '1e3', '1,5']) {
+      assert.throws(() => parseDuration(wrong), /500ms/)
+    }
     assert.deepEqual(parseListen('[::1]:7400'), { host: '::1', port: 7400 })
     assert.deepEqual(parseListen('::1'), { host: '::1' })
     assert.throws(() => parseListen('7400'), /:7400/)

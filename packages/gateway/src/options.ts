@@ -1,6 +1,11 @@
 /** The options of a ZooKeeper gateway, and their validation. */
-import { isIPv4 } from 'node:net'
-import { isWhole, requireFields, requireRule, type ServerOptions } from '@quorate/peer/internal'
+import {
+  isWhole,
+  parsers,
+  requireFields,
+  requireRule,
+  type ServerOptions,
+} from '@quorate/peer/internal'
 import { isNodePath, maxLeases, maxLeaseTimeoutMs } from '@quorate/replicated-state'
 import {
   defaultMaxConnections,
@@ -87,7 +92,7 @@ export function resolveZooKeeperOptions(options: ZooKeeperOptions): ServerOption
   const allow = parseSubnets(options.allow ?? [])
   const hasFile = options.usersFile !== undefined || options.tls?.caFile !== undefined
   const isGuarded = hasFile || digests.length + allow.length > 0
-  requireRule('listen', listen, isGuarded || isLoopback(host), listenRule)
+  requireRule('listen', listen, isGuarded || parsers.isLoopbackHost(host), listenRule)
   const isCount = isWhole(maxConnections, 1, maxLeases)
   requireRule('maxConnections', maxConnections, isCount, `a whole number from 1 to ${maxLeases}`)
   const access = { allow, digests: [...digests], subtrees: resolveSubtrees(options) }
@@ -125,8 +130,4 @@ function parseListen(listen: string | number): { host: string; port: number } {
   const host = match?.[1] ?? match?.[2] ?? ''
   // Clients try both families for `localhost`, and not all of them can use IPv6.
   return { host: host === '' || host === 'localhost' ? '127.0.0.1' : host, port }
-}
-
-function isLoopback(host: string): boolean {
-  return host === '::1' || (isIPv4(host) && host.startsWith('127.'))
 }

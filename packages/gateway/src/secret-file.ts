@@ -1,4 +1,5 @@
 /** Reads a file of passwords, keys or certificates. No error shows its content. */
+import { isUtf8 } from 'node:buffer'
 import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { notShown, optionError } from '@quorate/kernel'
@@ -17,6 +18,6 @@ export async function readSecretFile(option: string, file: unknown): Promise<str
     throw optionError(option, isPath ? file : notShown, `the path of a readable file (${code})`)
   })
   requireRule(option, file, bytes.length <= maxFileBytes, 'a file of at most 1 MiB')
-  const utf16 = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.subarray(0, 2).toString('hex')]
-  return new TextDecoder(utf16).decode(bytes)
+  requireRule(option, file, isUtf8(bytes), 'a text file; save it as UTF-8')
+  return new TextDecoder().decode(bytes)
 }

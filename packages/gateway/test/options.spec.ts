@@ -84,12 +84,13 @@ describe("a gateway's options", () => {
     for (const allow of wrong) await refuses({ allow: allow as string }, /^allow must be/)
   })
 
-  it('read users from lines, in the encodings of editors, and keep no password', async () => {
+  it('read users from lines, only in UTF-8, and keep no password', async () => {
     const text = `\ufeff# DigestLoginModule required\r\napp:${password}\r\n\r\n b : c:#d \r\n`
-    for (const encoding of ['utf8', 'utf16le'] as const) {
-      const options = await load({ usersFile: fileOf(Buffer.from(text, encoding)) })
-      assert.deepEqual(options.digests, [digestOf('app', password), digestOf('b', 'c:#d')])
-      assert.ok(!inspect(options, { depth: 9 }).includes(password))
+    const options = await load({ usersFile: fileOf(text) })
+    assert.deepEqual(options.digests, [digestOf('app', password), digestOf('b', 'c:#d')])
+    assert.ok(!inspect(options, { depth: 9 }).includes(password))
+    for (const bytes of [Buffer.from(text, 'utf16le'), Buffer.from('app:größe', 'latin1')]) {
+      await assert.rejects(load({ usersFile: fileOf(bytes) }), /save it as UTF-8/)
     }
   })
 

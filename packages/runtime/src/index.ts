@@ -24,7 +24,6 @@
 export { rotationRule } from './auth/keyring.ts'
 export { clockFrom, performanceOrigin } from './clock.ts'
 export type { Counters } from './counters.ts'
-export { crc32 } from './crc32.ts'
 /** @internal */
 export { holdDatagramPort } from './datagrams/udp-socket.ts'
 export { readAddressFile } from './discovery/file-discovery.ts'

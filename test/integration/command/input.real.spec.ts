@@ -53,7 +53,7 @@ describe('The command, with input as people give it', function () {
     await settings.update(() => ({ limit: 1 }))
     await settings.close()
     const utf16 = await piped(Buffer.from('\ufeff{"limit":2}', 'utf16le'), 'set', '/settings')
-    assert.match(utf16.stderr, /UTF-16.*UTF-8/)
+    assert.match(utf16.stderr, /not UTF-8; save the file as UTF-8/)
     const comma = await piped('{"limit":2,}', 'set', '/settings')
     assert.deepEqual([utf16.code, comma.code, await text('/settings')], [5, 5, '{"limit":1}'])
   })

@@ -200,7 +200,7 @@ describe('The built packages', function () {
     const program = join(directory, 'older.js')
     writeFileSync(program, "import('quorate').catch(({ message }) => console.log(message))")
     const { stdout } = await run(process.execPath, ['--import', older, program])
-    assert.equal(stdout, 'quorate needs Node 22 or newer, this is 20.1.0\n')
+    assert.equal(stdout, 'quorate needs Node 22.15 or newer, this is 20.1.0\n')
   })
 
   it('say what a worker thread needs when they are bundled into an application', async () => {

@@ -69,7 +69,6 @@ export const runtimeLayers: readonly string[] = [
   'counters.ts',
   'warnings.ts',
   'emit-warning.ts',
-  'crc32.ts',
   'free-descriptors.ts',
   'single-executable.ts',
   'typed-list.ts',
@@ -151,7 +150,9 @@ export const importScopes: readonly ImportScope[] = [
       '@multiformats/*',
       'multicast-dns',
       'classic-level',
-      'crc-32',
+      '@exodus/bytes/*',
+      'p-limit',
+      'uint8-varint',
       'crc-32/*',
       'it-*',
       'uint8arrays',
@@ -172,7 +173,7 @@ export const importScopes: readonly ImportScope[] = [
   {
     name: 'peer',
     folder: 'packages/peer/src',
-    mayImport: [...belowPeer, ...protocols, ...pureLibraries],
+    mayImport: [...belowPeer, ...protocols, ...pureLibraries, 'leven'],
   },
   ...Object.entries({
     testing: [],
@@ -188,6 +189,7 @@ export const importScopes: readonly ImportScope[] = [
       'adler-32',
       'commander',
       'it-pipe',
+      'ms',
       'snappyjs',
     ],
   }).map(([name, own]) => ({

@@ -116,7 +116,7 @@ describe('the credentials of an import', () => {
   it("may be saved by any editor, and in zkCli's words", async () => {
     const text = '\ufeff# users\r\na:b c:d\r\n\r\naddauth digest e:f\r\n'
     assert.deepEqual(await credentialsIn(text), ['a:b c:d', 'e:f'])
-    assert.deepEqual(await credentialsIn(Buffer.from(text, 'utf16le')), ['a:b c:d', 'e:f'])
+    await assert.rejects(credentialsIn(Buffer.from(text, 'utf16le')), /save it as UTF-8/)
   })
 
   it('are never shown in an error', async () => {

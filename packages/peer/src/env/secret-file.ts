@@ -46,9 +46,10 @@ function mayBeSecret(name: string): boolean {
 }
 
 /** Text loses its byte order mark and surrounding white space. Other bytes are used as they are. */
-export function decodeSecret(bytes: Buffer): Secret {
-  const mark = bytes.subarray(0, 2).toString('hex')
-  const utf16 = { fffe: 'utf-16le', feff: 'utf-16be' }[mark]
-  if (utf16 === undefined && !isUtf8(bytes)) return new Uint8Array(bytes)
-  return new TextDecoder(utf16).decode(bytes).trim().replaceAll('\r\n', '\n')
+function decodeSecret(bytes: Buffer): Secret {
+  if (isUtf8(bytes)) return new TextDecoder().decode(bytes).trim().replaceAll('\r\n', '\n')
+  // Taken as binary, such a file would give another key than the text that it shows.
+  const isUtf16 = /fffe|feff/.test(bytes.toString('hex', 0, 2))
+  if (isUtf16) throw new Error('it is UTF-16; save it as UTF-8, which keeps the secret the same')
+  return new Uint8Array(bytes)
 }

@@ -1,4 +1,5 @@
 /** Suggests the name that was meant, for a misspelt event or option. */
+import editDistance from 'leven'
 
 /** Returns the names that are closest to `given`: as a whole, in one part, or without their unit. */
 export function nearestNames(given: string, known: readonly string[]): string[] {
@@ -18,18 +19,4 @@ export function didYouMean(names: readonly string[]): string | undefined {
 
 function letters(name: string): string {
   return name.toLowerCase().replace(/[^a-z]/g, '')
-}
-
-/** The Levenshtein distance. */
-function editDistance(a: string, b: string): number {
-  let row = Array.from({ length: b.length + 1 }, (_, j) => j)
-  for (let i = 0; i < a.length; i++) {
-    const next = [i + 1]
-    for (let j = 0; j < b.length; j++) {
-      const replaced = (row[j] ?? 0) + (a[i] === b[j] ? 0 : 1)
-      next.push(Math.min(replaced, (row[j + 1] ?? 0) + 1, (next[j] ?? 0) + 1))
-    }
-    row = next
-  }
-  return row[b.length] ?? 0
 }

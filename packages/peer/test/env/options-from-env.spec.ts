@@ -135,12 +135,12 @@ describe('optionsFromEnv', () => {
     assert.doesNotMatch(warnings.join(), /passphrase/)
   })
 
-  it('prefers the secret file, which may be saved by any editor', () => {
+  it('prefers the secret file, and refuses one in UTF-16', () => {
     const file = join(folder, 'secret')
-    for (const encoding of ['utf8', 'utf16le'] as const) {
-      writeFileSync(file, `\uFEFF${secret}\r\n`, encoding)
-      assert.deepEqual(read({ SECRET_FILE: file, SECRET: 'another of sixteen bytes' }), { secret })
-    }
+    writeFileSync(file, `\uFEFF${secret}\r\n`)
+    assert.deepEqual(read({ SECRET_FILE: file, SECRET: 'another of sixteen bytes' }), { secret })
+    writeFileSync(file, `\uFEFF${secret}\r\n`, 'utf16le')
+    assert.throws(() => read({ SECRET_FILE: file }), /UTF-16; save it as UTF-8/)
     for (const contents of ['\n', 'short', 'x'.repeat(100_000)]) {
       writeFileSync(file, contents)
       assert.throws(() => read({ SECRET_FILE: file }), { message: /^QUORATE_SECRET_FILE must be/ })

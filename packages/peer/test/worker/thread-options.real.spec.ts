@@ -17,19 +17,6 @@ describe('the thread of a peer', () => {
     rmSync(directory, { recursive: true, force: true })
   })
 
-  it('starts without process.getBuiltinModule, as before Node 22.3', async function () {
-    this.timeout(30_000)
-    const { getBuiltinModule } = process
-    Object.assign(process, { getBuiltinModule: undefined })
-    try {
-      const options = { cluster: 'early-node', discovery: { lan: false } }
-      const peer = await createPeer({ ...options, bootstrap: { expect: 1 }, worker: true })
-      await peer.stop()
-    } finally {
-      Object.assign(process, { getBuiltinModule })
-    }
-  })
-
   it("ignores the application's NODE_OPTIONS", async function () {
     this.timeout(30_000)
     const file = join(directory, 'preload.cjs')

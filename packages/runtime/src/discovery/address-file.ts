@@ -22,17 +22,6 @@ export interface WrongLine {
   readonly shown: string
 }
 
-/** Decodes UTF-8 or UTF-16. Windows PowerShell 5 writes UTF-16 with a byte order mark. */
-export function decodeAddressFile(bytes: Buffer): string {
-  const mark = bytes.toString('hex', 0, 2)
-  const units = bytes.subarray(0, bytes.length - (bytes.length % 2))
-  if (mark === 'fffe') return units.toString('utf16le')
-  if (mark === 'feff') return Buffer.from(units).swap16().toString('utf16le')
-  // Addresses are ASCII. Dropping zero bytes therefore reads UTF-16 that has no mark, and also the
-  // UTF-16 that PowerShell's `>>` appends to a UTF-8 file.
-  return bytes.toString('utf8').replaceAll('\0', '')
-}
-
 /**
  * Returns each host name and each IP address that `from` can talk to, once, and the first wrong
  * entry of each line.

@@ -7,7 +7,7 @@ import { open, stat } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import type { Address } from '@quorate/kernel'
 import { OngoingWarning } from '../warnings.ts'
-import { decodeAddressFile, parseAddressFile, type WrongLine } from './address-file.ts'
+import { parseAddressFile, type WrongLine } from './address-file.ts'
 import { Poller, type PollerOptions } from './poller.ts'
 
 const pausesMs = [0, 2_000]
@@ -99,7 +99,11 @@ export async function readAddressFile(path: string): Promise<string> {
   try {
     const { bytesRead, buffer } = await file.read(Buffer.alloc(maxFileBytes + 1), { position: 0 })
     if (bytesRead > maxFileBytes) throw new Error(`must be at most ${maxFileBytes} bytes long`)
-    return decodeAddressFile(buffer.subarray(0, bytesRead))
+    // This decodes as a browser does: as UTF-8, unless a byte order mark says otherwise.
+    const { legacyHookDecode } = await import('@exodus/bytes/encoding-lite.js')
+    const text = legacyHookDecode(buffer.subarray(0, bytesRead))
+    if (text.includes('\0')) throw new Error('must be text, but has zero bytes; save it as UTF-8')
+    return text
   } finally {
     await file.close()
   }

@@ -92,11 +92,9 @@ export function skipLookupsInReports(): void {
 
 /**
  * Bun and Deno only imitate these interfaces. Electron starts its utility processes and renderers
- * outside libuv. No probe shows what a report omits, so this goes by name. Node skips the lookups
- * since 22.12.
+ * outside libuv. No probe shows what a report omits, so this goes by name.
  */
 function hasUsableReport(): boolean {
-  const { bun, deno, electron, node } = process.versions
-  const [major = 0, minor = 0] = node.split('.').map(Number)
-  return (bun ?? deno ?? electron) === undefined && (major > 22 || minor >= 12)
+  const { bun, deno, electron } = process.versions
+  return (bun ?? deno ?? electron) === undefined
 }

@@ -3,6 +3,7 @@
  * most one incomplete frame and grows its buffer only as bytes arrive, so a sender cannot exhaust
  * memory just by declaring a large length.
  */
+import { encode, encodeUint8Array, encodingLength } from 'uint8-varint'
 
 /** Maximum frame length. A sender that declares more is disconnected. */
 export const maxFrameBytes = 4 * 2 ** 20
@@ -16,9 +17,7 @@ const minUncopiedBytes = 128 * 2 ** 10
 
 /** How many bytes a frame of this length takes on the stream. */
 export function framedBytes(length: number): number {
-  let prefix = 1
-  for (let rest = length; rest >= 0x80; rest >>>= 7) prefix++
-  return prefix + length
+  return encodingLength(length) + length
 }
 
 /** Joins length-prefixed frames into one buffer, so that they take one write and few packets. */
@@ -27,7 +26,8 @@ export function joinFrames(frames: readonly Uint8Array[], totalBytes: number): U
   const joined = Buffer.allocUnsafe(totalBytes)
   let offset = 0
   for (const frame of frames) {
-    offset = putLength(joined, offset, frame.byteLength)
+    encodeUint8Array(frame.byteLength, joined, offset)
+    offset += encodingLength(frame.byteLength)
     joined.set(frame, offset)
     offset += frame.byteLength
   }
@@ -50,21 +50,10 @@ export function chunksOf(frames: readonly Uint8Array[], totalBytes: number): Uin
       continue
     }
     joinSmall()
-    const prefix = new Uint8Array(framedBytes(frame.byteLength) - frame.byteLength)
-    putLength(prefix, 0, frame.byteLength)
-    chunks.push(prefix, frame)
+    chunks.push(encode(frame.byteLength), frame)
   }
   joinSmall()
   return chunks
-}
-
-/** Returns the end offset. */
-function putLength(bytes: Uint8Array, offset: number, length: number): number {
-  let at = offset
-  let rest = length
-  for (; rest >= 0x80; rest >>>= 7) bytes[at++] = (rest & 0x7f) | 0x80
-  bytes[at] = rest
-  return at + 1
 }
 
 export class FrameReader {

@@ -1,5 +1,5 @@
 /** The three ways in which a lookup ends. */
-import { clearTimeout, setTimeout } from '../time/real-time.ts'
+import { delay } from '../time/real-time.ts'
 
 export type Answer<T> =
   | { readonly type: 'found'; readonly records: readonly T[] }
@@ -23,12 +23,6 @@ export function recordsOf<T>(answer: Answer<T>): readonly T[] {
 }
 
 /** Returns undefined if the promise is still pending after `ms`. */
-export async function within<T>(promise: Promise<T>, ms: number): Promise<T | undefined> {
-  const late = Promise.withResolvers<undefined>()
-  const timer = setTimeout(late.resolve, Math.max(ms, 0), undefined).unref()
-  try {
-    return await Promise.race([promise, late.promise])
-  } finally {
-    clearTimeout(timer)
-  }
+export function within<T>(promise: Promise<T>, ms: number): Promise<T | undefined> {
+  return Promise.race([promise, delay(Math.max(ms, 0), undefined, { ref: false })])
 }

@@ -4,8 +4,8 @@
  */
 import { lookup } from 'node:dns/promises'
 import { isIP } from 'node:net'
+import pLimit, { type LimitFunction } from 'p-limit'
 import { type Answer, lookupError, recordsOf } from './answer.ts'
-import { ConcurrencyLimit } from './concurrency-limit.ts'
 import { HostLookup } from './host-lookup.ts'
 import { type Channel, NameServers, openChannel, type Query } from './name-servers.ts'
 import { candidatesOf } from './search-list.ts'
@@ -54,15 +54,15 @@ export function nameResolvers(options: ResolverOptions): () => NameResolver {
     openChannel,
     askSystem: async (host) => (await lookup(host, { all: true })).map(({ address }) => address),
     ...options,
-    systemCalls: new ConcurrencyLimit(maxSystemCalls),
-    searches: new ConcurrencyLimit(maxSearches),
+    systemCalls: pLimit(maxSystemCalls),
+    searches: pLimit(maxSearches),
   }
   return () => new LayeredResolver(shared)
 }
 
 interface Shared extends Required<ResolverOptions> {
-  readonly systemCalls: ConcurrencyLimit
-  readonly searches: ConcurrencyLimit
+  readonly systemCalls: LimitFunction
+  readonly searches: LimitFunction
 }
 
 class LayeredResolver implements NameResolver {
@@ -128,7 +128,7 @@ class LayeredResolver implements NameResolver {
     const { config, searches } = this.#shared
     try {
       const candidates = candidatesOf(name, { ...(await config.searchList()), ...override })
-      return await searches.take(() => this.#servers.search(candidates, query, known))
+      return await searches(() => this.#servers.search(candidates, query, known))
     } catch (error) {
       return { type: 'failed', error: error as Error, name }
     }
@@ -136,7 +136,7 @@ class LayeredResolver implements NameResolver {
 
   #askSystem(host: string): Promise<readonly string[]> {
     const { from, askSystem, systemCalls } = this.#shared
-    return systemCalls.take(async () => {
+    return systemCalls(async () => {
       if (this.#isClosed) throw lookupError('ECANCELLED', host)
       return (await askSystem(host)).filter((address) => isIP(address) === isIP(from))
     })

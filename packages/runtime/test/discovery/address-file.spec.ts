@@ -1,13 +1,24 @@
 import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { integerBelow, seededRandom } from '@quorate/kernel'
 import {
-  decodeAddressFile,
   maxFileAddresses,
   maxFileNames,
   parseAddressFile,
 } from '../../src/discovery/address-file.ts'
+import { readAddressFile } from '../../src/discovery/file-discovery.ts'
 
 const parse = (text: string) => parseAddressFile(text, '127.0.0.1')
+
+async function saved(bytes: Buffer) {
+  const folder = mkdtempSync(join(tmpdir(), 'quorate-addresses-'))
+  writeFileSync(join(folder, 'peers'), bytes)
+  return await readAddressFile(join(folder, 'peers')).finally(() =>
+    rmSync(folder, { recursive: true }),
+  )
+}
 
 describe('file of addresses', () => {
   it('has one address per line, and ignores comments, blanks and line endings', () => {
@@ -21,21 +32,22 @@ describe('file of addresses', () => {
   for (const [form, bytes] of Object.entries({
     'UTF-16LE': Buffer.from(`\ufeff${sample}`, 'utf16le'),
     'UTF-16BE': Buffer.from(`\ufeff${sample}`, 'utf16le').swap16(),
-    'UTF-16 without a byte order mark': Buffer.from('127.0.0.1:1\napp-2:2', 'utf16le'),
-    'UTF-16 appended to UTF-8': Buffer.concat([
-      Buffer.from('127.0.0.1:1\n'),
-      Buffer.from('app-2:2\r\n', 'utf16le'),
-    ]),
+    'a comment in Latin-1': Buffer.from('# Zürich\n127.0.0.1:1\napp-2:2', 'latin1'),
     'CR line ends': Buffer.from(sample.replaceAll('\n', '')),
     commas: Buffer.from('127.0.0.1:1, app-2:2,\n'),
     'semicolons and tabs': Buffer.from('127.0.0.1:1;\tapp-2:2;'),
     'a JSON array': Buffer.from('["127.0.0.1:1","app-2:2"]'),
   })) {
-    it(`reads ${form}`, () => {
+    it(`reads ${form}`, async () => {
       const expected = { addresses: ['127.0.0.1:1', 'app-2:2'], wrong: [] }
-      assert.deepEqual(parse(decodeAddressFile(bytes)), expected)
+      assert.deepEqual(parse(await saved(bytes)), expected)
     })
   }
+
+  it('is refused whole if a part of it is not text', async () => {
+    const mixed = Buffer.concat([Buffer.from('127.0.0.1:1\n'), Buffer.from('app-2:2', 'utf16le')])
+    await assert.rejects(saved(mixed), /zero bytes; save it as UTF-8/)
+  })
 
   it('limits the number of host names', () => {
     const names = Array.from({ length: maxFileNames + 1 }, (_, i) => `app-${i}:1`)

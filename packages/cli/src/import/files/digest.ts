@@ -2,7 +2,7 @@
  * The digest of a whole tree, which ZooKeeper 3.6 and later record in each transaction and snapshot
  * (`DigestCalculator`). It is the sum of a CRC-32 for each node, and covers everything but the ACLs.
  */
-import { crc32 } from '@quorate/runtime'
+import { crc32 } from 'node:zlib'
 import type { JuteReader } from '@quorate/zookeeper'
 import type { SourceNode } from '../source.ts'
 

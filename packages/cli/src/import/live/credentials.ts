@@ -1,7 +1,8 @@
 /** Reads the credentials for private nodes. No message shows the file's content, or its name if it is none. */
+
+import { isUtf8 } from 'node:buffer'
 import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
-import { secretFile } from '@quorate/peer/internal'
 import { exitCodes, Failure } from '../../failure.ts'
 
 const maxFileBytes = 65_536
@@ -13,10 +14,9 @@ export async function readCredentials(file: string): Promise<string[]> {
   const bytes = await buffer(createReadStream(file, { end: maxFileBytes })).catch((error) => {
     throw unusable(`it cannot be read (${error.code}); the flag takes the path of a file`)
   })
-  const text = secretFile.decodeSecret(bytes)
-  if (bytes.length > maxFileBytes || typeof text !== 'string') {
-    throw unusable('it is not a short text file')
-  }
+  if (bytes.length > maxFileBytes) throw unusable('it is not a short text file')
+  if (!isUtf8(bytes)) throw unusable('it is not UTF-8 text; save it as UTF-8')
+  const text = new TextDecoder().decode(bytes)
   const credentials = text.split('\n').flatMap((whole, index) => {
     const line = whole.trim()
     if (line === '' || line.startsWith('#')) return []

@@ -49,9 +49,8 @@ function program(): string {
 
 /** With Yarn's Plug'n'Play, packages are zip files, which a thread reads only through Yarn's hooks. */
 function yarnFlags(path: string): string[] {
-  // Node has `getBuiltinModule` only since 22.3.
-  const modules = process.getBuiltinModule?.('module') as { findPnpApi?(of: string): unknown }
-  if (!modules?.findPnpApi?.(path)) return []
+  const modules = process.getBuiltinModule('module') as { findPnpApi?(of: string): unknown }
+  if (!modules.findPnpApi?.(path)) return []
   const hooks = resolveFrom(path, 'pnpapi')
   const loader = pathToFileURL(hooks.replace(/\.c?js$/, '.loader.mjs')).href
   const quiet = '--disable-warning=ExperimentalWarning'

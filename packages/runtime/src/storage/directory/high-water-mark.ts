@@ -14,7 +14,7 @@
 
 import { type FileHandle, open, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { crc32 } from '../../crc32.ts'
+import { crc32 } from 'node:zlib'
 import { asOwnRequest } from '../../exit/own-requests.ts'
 import { clearTimeout, setTimeout } from '../../time/real-time.ts'
 import { storageError } from '../storage-error.ts'

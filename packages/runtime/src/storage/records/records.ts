@@ -11,7 +11,7 @@
  * Keys start with their kind, so a scan sees the meta record, then the values, then the runs in
  * order.
  */
-import { crc32 } from '../../crc32.ts'
+import { crc32 } from 'node:zlib'
 
 const metaKind = 0
 const valueKind = 1
