@@ -686,6 +686,9 @@ importers:
 
   test:
     dependencies:
+      '@quorate/cluster':
+        specifier: workspace:*
+        version: link:../packages/cluster
       '@quorate/example-express':
         specifier: workspace:*
         version: link:../examples/express

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { decodeTags } from '@quorate/cluster'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { transport } from '@quorate/test-support/each-transport'
 import { createPeer, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
-import { decodeTags } from 'quorate/cluster'
 import { lock } from 'quorate/recipes'
 import { type ExampleProcess, exampleStarter } from '../examples/example-process.ts'
 

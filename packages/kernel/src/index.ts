@@ -7,10 +7,9 @@
  * ports and inputs. It contains no protocol.
  *
  * ```ts
- * import { majority, seededRandom, shuffled, tally } from 'quorate/kernel'
+ * import { lanTiming, majority } from 'quorate/kernel'
  *
- * const voters = shuffled(seededRandom(1), ['a', 'b', 'c'])
- * console.log(majority(voters.length), tally(new Map([['a', true], ['b', true]]), voters)) // 2 won
+ * console.log(majority(5), lanTiming.sessionTimeoutMs) // 3 5000
  * ```
  *
  * @packageDocumentation
@@ -92,7 +91,7 @@ export {
   wanTiming,
 } from './timing.ts'
 export { isAnyValue, MessageTable, optionalField } from './wire/message-table.ts'
-export { SlabAllocator, SlabAllocator as Pieces } from './wire/slab.ts'
+export { SlabAllocator } from './wire/slab.ts'
 export { putText, textOf } from './wire/utf8.ts'
 export { decodeMessage, WireReader } from './wire/wire-reader.ts'
 export { encodeMessage, WireWriter } from './wire/wire-writer.ts'

@@ -4,6 +4,7 @@ import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { decodeTags } from '@quorate/cluster'
 import { onEachThread } from '@quorate/test-support/each-thread'
 import {
   bytes,
@@ -15,7 +16,6 @@ import {
 } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions, QuorateError } from 'quorate'
-import { decodeTags } from 'quorate/cluster'
 import { lock, type OwnedShard, shards } from 'quorate/recipes'
 import { run } from '../command/run.ts'
 import { checkOneCluster, follow, moveAway } from '../command/steps.ts'

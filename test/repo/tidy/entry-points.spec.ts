@@ -1,4 +1,4 @@
-/** A released name stays for ever, so a helper that packages share must not become public by accident. */
+/** A helper that packages share must not become public by accident. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 

@@ -1,42 +1,11 @@
-/**
- * `quorate/cluster` has the public exports of the package `@quorate/cluster`.
- *
- * @packageDocumentation
- */
+/** The entry point `quorate/cluster`: one peer as a pure state machine, and its host. */
 export {
-  type AdminCommand,
-  type AdminNotice,
-  attainableVoters,
   Cluster,
   type ClusterCommand,
   type ClusterEffect,
   type ClusterInput,
   type ClusterNotice,
   type ClusterOptions,
-  type CopyChunk,
-  type CopyRange,
-  decodeTags,
-  encodeTags,
-  firstEpochOf,
   type Holding,
   Host,
-  type LimitsPlan,
-  limitsOf,
-  mayVote,
-  neededVoters,
-  newcomersOf,
-  notJoinedYet,
-  type PeerReport,
-  QuorumWatch,
-  type QuorumWatchOptions,
-  type RecoveryOutcome,
-  type ReplacedNotice,
-  type Report,
-  type ReportedList,
-  type ReportedPath,
-  type ReportedVoter,
-  type SettingsChange,
-  type SettingsView,
-  type Tags,
-  wantedVoters,
 } from '@quorate/cluster'
