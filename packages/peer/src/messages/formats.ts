@@ -3,7 +3,7 @@ import { Buffer } from 'node:buffer'
 import { types } from 'node:util'
 import { QuorateError } from '@quorate/kernel'
 import { requireRule } from '../arguments/rules.ts'
-import { stringifyKeyJson } from '../views/json-text.ts'
+import { stringifyJson } from '../views/json-text.ts'
 import { maxTopicBytes, maxValueBytes, type Payload } from './records.ts'
 
 export interface Format {
@@ -43,8 +43,8 @@ export const textFormat: Format = {
   decode(topic, bytes) {
     try {
       return decoder.decode(bytes)
-    } catch (cause) {
-      throw decodeError(topic, 'UTF-8 text', cause)
+    } catch {
+      throw decodeError(topic, 'UTF-8 text')
     }
   },
 }
@@ -53,7 +53,7 @@ export const jsonFormat: Format = {
   encode(topic, value) {
     try {
       if (value === undefined) return ''
-      return isPlain(value, maxPlainDepth) ? JSON.stringify(value) : stringifyKeyJson(value)
+      return stringifyJson(value)
     } catch (cause) {
       const why = cause instanceof Error ? `: ${cause.message}` : ''
       throw valueError(topic, `cannot be sent as JSON${why}`, { cause })
@@ -62,25 +62,10 @@ export const jsonFormat: Format = {
   decode(topic, bytes) {
     try {
       return bytes.length === 0 ? undefined : JSON.parse(decoder.decode(bytes))
-    } catch (cause) {
-      throw decodeError(topic, 'JSON', cause)
+    } catch {
+      throw decodeError(topic, 'JSON')
     }
   },
-}
-
-/** Also ends the search in a value that contains itself. */
-const maxPlainDepth = 8
-
-/** Whether JSON certainly loses nothing. Checking each field while encoding takes several times as long. */
-function isPlain(value: unknown, depth: number): boolean {
-  if (typeof value === 'number') return Number.isFinite(value)
-  if (typeof value !== 'object') return typeof value === 'string' || typeof value === 'boolean'
-  if (value === null) return true
-  if (depth === 0) return false
-  if (Array.isArray(value)) return value.every((item) => isPlain(item, depth - 1))
-  if (Object.getPrototypeOf(value) !== Object.prototype) return false
-  for (const field in value) if (!isPlain(value[field as never], depth - 1)) return false
-  return true
 }
 
 /** Returns the payload's size in bytes. @throws QuorateError ERR_QUORATE_VALUE_SIZE */
@@ -110,8 +95,8 @@ function valueError(topic: string, problem: string, options?: ErrorOptions): Quo
   return new QuorateError('ERR_QUORATE_VALUE', `${subject(topic)} ${problem}`, { topic }, options)
 }
 
-/** The message omits the value, which may be a secret. */
-function decodeError(topic: string, format: string, cause: unknown): QuorateError {
+/** It has no cause, because the error of `JSON.parse` quotes the value, which may be a secret. */
+function decodeError(topic: string, format: string): QuorateError {
   const text = `${subject(topic)} is not ${format}; use the same format on both peers`
-  return new QuorateError('ERR_QUORATE_DECODE', text, { topic }, { cause })
+  return new QuorateError('ERR_QUORATE_DECODE', text, { topic })
 }

@@ -1,6 +1,6 @@
 /** Converts between the bytes of a key and text or JSON. Every error names the key's path. */
 import { QuorateError } from '@quorate/kernel'
-import { stringifyKeyJson } from './json-text.ts'
+import { stringifyJson } from './json-text.ts'
 
 export interface Codec {
   /** @throws QuorateError ERR_QUORATE_VALUE */
@@ -29,8 +29,8 @@ export const textCodec: Codec = {
   decode(path, bytes) {
     try {
       return textDecoder.decode(bytes)
-    } catch (cause) {
-      throw decodeError(path, 'UTF-8 text', cause)
+    } catch {
+      throw decodeError(path, 'UTF-8 text')
     }
   },
 }
@@ -38,7 +38,7 @@ export const textCodec: Codec = {
 export const jsonCodec: Codec = {
   encode(path, value) {
     try {
-      return encoder.encode(stringifyKeyJson(value))
+      return encoder.encode(stringifyJson(value))
     } catch (cause) {
       const why = cause instanceof Error ? `: ${cause.message}` : ''
       throw valueError(path, `cannot be stored as JSON${why}`, { cause })
@@ -47,8 +47,8 @@ export const jsonCodec: Codec = {
   decode(path, bytes) {
     try {
       return JSON.parse(jsonDecoder.decode(bytes))
-    } catch (cause) {
-      throw decodeError(path, 'JSON', cause)
+    } catch {
+      throw decodeError(path, 'JSON')
     }
   },
 }
@@ -58,8 +58,8 @@ function valueError(path: string, problem: string, options?: ErrorOptions): Quor
   return new QuorateError('ERR_QUORATE_VALUE', text, { path }, options)
 }
 
-/** The message omits the value, which may be a secret. */
-function decodeError(path: string, format: string, cause: unknown): QuorateError {
+/** It has no cause, because the error of `JSON.parse` quotes the value, which may be a secret. */
+function decodeError(path: string, format: string): QuorateError {
   const text = `the value of ${path} is not ${format}; read its bytes with state.get, or overwrite it`
-  return new QuorateError('ERR_QUORATE_DECODE', text, { path }, { cause })
+  return new QuorateError('ERR_QUORATE_DECODE', text, { path })
 }

@@ -1,7 +1,8 @@
 /** Encodes and decodes the JSON values that recipes store in keys. */
 
-import type { Json } from '@quorate/peer'
+import { type Json, stringifyJson } from '@quorate/peer'
 import { jsonCodec, requireRule } from '@quorate/peer/stateless'
+import { messageOf } from '../warning.ts'
 
 /**
  * The maximum nesting depth. Recursive readers (this package, `JSON.stringify`, applications) use
@@ -12,17 +13,17 @@ const maxLevels = 200
 /**
  * Returns a deeply frozen copy, exactly as other peers will read it.
  *
- * @throws QuorateError ERR_QUORATE_OPTION: the value is not JSON-serializable
+ * @throws QuorateError ERR_QUORATE_OPTION: JSON would lose a part of the value
  */
 export function asJson(option: string, value: unknown): Json {
   let json: Json | undefined
+  let why = ''
   try {
-    const text = JSON.stringify(value)
-    if (text !== undefined) json = frozen(JSON.parse(text))
-  } catch {
-    // A cycle, a bigint or too much nesting. `requireRule` reports it below.
+    json = frozen(JSON.parse(stringifyJson(value)))
+  } catch (error) {
+    why = messageOf(error)
   }
-  const rule = `a JSON-serializable value of at most ${maxLevels} levels`
+  const rule = `a JSON-serializable value of at most ${maxLevels} levels (${why})`
   requireRule(option, value, json !== undefined, rule)
   return json as Json
 }

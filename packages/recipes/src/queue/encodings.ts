@@ -33,7 +33,6 @@ export const textEncoding: Encoding<string> = {
 
 export function jsonEncoding<T>(): Encoding<T> {
   return {
-    // Unlike a key's codec, this accepts a `Uint8Array` inside the value.
     encode(value, path) {
       try {
         return Buffer.from(stringifyJson(value))
@@ -51,9 +50,8 @@ function decoderOf<T>(codec: Codec, format: string): Encoding<T>['decode'] {
   return (bytes, path) => {
     try {
       return codec.decode(path, bytes) as T
-    } catch (error) {
-      const text = `the item ${path} is not ${format}; read its \`bytes\``
-      throw valueError(path, text, (error as Error).cause)
+    } catch {
+      throw valueError(path, `the item ${path} is not ${format}; read its \`bytes\``)
     }
   }
 }

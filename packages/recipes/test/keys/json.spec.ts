@@ -1,8 +1,10 @@
-/** `queue.json` and `state.json` refuse the values that JSON would lose, and store the others. */
+/** Every call that stores JSON refuses the values that JSON would lose, and stores the others. */
 import assert from 'node:assert/strict'
+import { inspect } from 'node:util'
 import { runInNewContext } from 'node:vm'
 import type { Peer } from '@quorate/peer'
-import { queue } from '@quorate/recipes'
+import { jsonFormat } from '@quorate/peer/stateless'
+import { config, queue, services } from '@quorate/recipes'
 import { createTestCluster, type TestCluster } from '../support/test-cluster.ts'
 
 class Tags extends Set<string> {
@@ -20,7 +22,14 @@ const refused = {
   Promise: Promise.resolve(1),
   ArrayBuffer: new ArrayBuffer(1),
   DataView: new DataView(new ArrayBuffer(1)),
-  'Float32Array with NaN': new Float32Array([Number.NaN]),
+  Uint8Array: Uint8Array.of(7),
+  Float32Array: new Float32Array([1]),
+  'invalid Date': new Date('?'),
+  URLSearchParams: new URLSearchParams('a=1'),
+  Headers: new Headers({ a: '1' }),
+  Blob: new Blob(['a']),
+  iterator: new Set(['a']).values(),
+  'Map with a field': Object.assign(new Map([[1, 2]]), { name: 'a' }),
   Error: new Error('lost'),
   RegExp: /a/,
   bigint: 1n,
@@ -28,9 +37,15 @@ const refused = {
 
 const kept = {
   Date: new Date(0),
-  'invalid Date': new Date('?'),
   Buffer: Buffer.from('a'),
-  Float32Array: new Float32Array([1]),
+  class: new (class Order {
+    id = 7
+  })(),
+  'class without fields': new (class Ping {})(),
+  'object with a tag': { [Symbol.toStringTag]: 'Module', a: 1 },
+  'object without a prototype': Object.create(null),
+  'boxed number': Object(1),
+  null: null,
   URL: new URL('https://example.com/'),
   'class with toJSON': new Tags(['a']),
   'missing field': { a: 1, b: undefined },
@@ -61,13 +76,22 @@ describe('JSON values', () => {
       await item.done()
       return item.value
     },
+    config: async (value: unknown) => {
+      await using settings = await config<unknown>(peer, '/settings', { defaults: 0 })
+      return await settings.update(async () => [value]).then(([stored]) => stored)
+    },
+    services: async (value: unknown) => {
+      await using _ = await services<unknown>(peer, 'api').announce(value)
+      return (await services(peer, 'api').list())[0]?.data
+    },
   }
 
   for (const [view, roundTrip] of Object.entries(roundTrips)) {
+    const code = view.endsWith('.json') ? 'ERR_QUORATE_VALUE' : 'ERR_QUORATE_OPTION'
     for (const [what, value] of Object.entries(refused)) {
       it(`${view} refuses a value of type ${what}, at any depth`, async () => {
         for (const whole of [value, { list: [value] }])
-          await assert.rejects(roundTrip(whole), { code: 'ERR_QUORATE_VALUE' })
+          await assert.rejects(roundTrip(whole), { code })
       })
     }
 
@@ -83,9 +107,14 @@ describe('JSON values', () => {
     })
   }
 
-  it('state.json refuses a plain Uint8Array, and queue.json stores its numbers', async () => {
-    const value = { key: Uint8Array.of(7, 8) }
-    await assert.rejects(roundTrips['state.json'](value), /no Uint8Array in the field "key"/)
-    assert.deepEqual(await roundTrips['queue.json'](value), { key: { 0: 7, 1: 8 } })
+  it('an error of decoding does not quote the value', async () => {
+    const isDiscreet = (error: unknown) =>
+      /is not JSON/.test(String(error)) && !inspect(error, { depth: 8 }).includes('hunter2')
+    await peer.state.text.set('/password', 'hunter2')
+    await assert.rejects(peer.state.json.get('/password'), isDiscreet)
+    await queue(peer, 'resets').text.put('hunter2')
+    const item = await queue(peer, 'resets').json.take()
+    assert.throws(() => item.value, isDiscreet)
+    assert.throws(() => jsonFormat.decode('topic', Buffer.from('hunter2')), isDiscreet)
   })
 })
