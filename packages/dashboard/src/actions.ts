@@ -1,7 +1,7 @@
 /** Performs the actions that a user with the token asks for. */
 
 import { retryFailedItems } from '@quorate/inspect'
-import { type Peer, realTime, type Transaction, TransactionFailedError } from '@quorate/peer'
+import { type Peer, realTime } from '@quorate/peer'
 import { queue, triggerSchedule } from '@quorate/recipes'
 import { HttpError } from './http/http-error.ts'
 import { isContenderPath } from './model/locks.ts'
@@ -72,13 +72,8 @@ function actionOf(body: unknown): Action {
 function dispatch(peer: Peer, action: Action, options: DashboardOptions, signal: AbortSignal) {
   switch (action.type) {
     case 'set':
-    case 'delete': {
-      const { path, revision } = action
-      const checked = peer.state.transaction().check(path, { revision })
-      const write =
-        action.type === 'set' ? checked.set(path, Buffer.from(action.value)) : checked.delete(path)
-      return commit(write, revision, signal)
-    }
+    case 'delete':
+      return write(peer, action, signal)
     case 'release':
       return release(peer, action.path, signal)
     case 'retry-item':
@@ -101,12 +96,21 @@ function dispatch(peer: Peer, action: Action, options: DashboardOptions, signal:
   }
 }
 
-async function commit(write: Transaction, revision: number, signal: AbortSignal): Promise<void> {
+async function write(
+  { state }: Peer,
+  action: Extract<Action, { type: 'set' | 'delete' }>,
+  signal: AbortSignal,
+): Promise<void> {
+  const { path, revision } = action
+  const options = { ifRevision: revision, signal }
   try {
-    await write.commit({ signal })
+    if (action.type === 'set') await state.set(path, Buffer.from(action.value), options)
+    else await state.delete(path, options)
   } catch (error) {
-    if (!(error instanceof TransactionFailedError) || error.index !== 0) throw error
-    const problem = revision === 0 ? 'exists already' : 'has changed since you opened it'
+    const { code } = error as { code?: string }
+    if (code !== 'ERR_QUORATE_VERSION_MISMATCH' && code !== 'ERR_QUORATE_KEY_MISSING') throw error
+    const isThere = revision === 0 && code === 'ERR_QUORATE_VERSION_MISMATCH'
+    const problem = isThere ? 'exists already' : 'has changed since you opened it'
     throw new HttpError(409, `the key ${problem}; nothing was written`)
   }
 }

@@ -18,6 +18,7 @@ import { jsonProblem, looksLikeJson, readStdin } from '../value.ts'
 const historyName = /^value-\d{16}$/
 
 interface Flags extends StaleFlag {
+  readonly ifRevision?: number
   readonly ifVersion?: number
   readonly ttl?: number
   readonly recursive?: boolean
@@ -25,8 +26,13 @@ interface Flags extends StaleFlag {
 }
 
 export function addKeyCommands(program: Command, context: CommandContext): void {
+  const ifRevision = () =>
+    new Option('--if-revision <n>', 'only if the key has this revision').argParser(parseInteger)
   const ifVersion = () =>
-    new Option('--if-version <n>', 'only if the key has this version').argParser(parseInteger)
+    new Option(
+      '--if-version <n>',
+      'only if the key has this version, which a new key can repeat',
+    ).argParser(parseInteger)
   program
     .command('get')
     .description('print a value: byte for byte to a pipe or file, escaped on a terminal')
@@ -44,18 +50,19 @@ export function addKeyCommands(program: Command, context: CommandContext): void 
     .description('set a key')
     .argument('<path>', 'the key', parsePath)
     .argument('[value]', 'the value; with - or by default it is read from stdin')
+    .addOption(ifRevision())
     .addOption(ifVersion())
     .addOption(
       new Option('--ttl <duration>', 'create a key that expires; it must not exist yet')
         .argParser(parseDuration)
-        .conflicts('ifVersion'),
+        .conflicts(['ifRevision', 'ifVersion']),
     )
     .addHelpText(
       'after',
       examples(
         'quorate set /config/limit 100',
         'quorate set /logo < logo.png',
-        'quorate set /owner me --if-version 0    # only if the key does not exist',
+        'quorate set /owner me --if-revision 0    # only if the key does not exist',
         'quorate set /maintenance on --ttl 10m',
       ),
     )
@@ -68,6 +75,7 @@ export function addKeyCommands(program: Command, context: CommandContext): void 
     .description('delete a key')
     .argument('<path>', 'the key', parsePath)
     .option('-r, --recursive', 'also delete all keys below it')
+    .addOption(ifRevision())
     .addOption(ifVersion())
     .addHelpText('after', examples('quorate delete /config/limit', 'quorate delete -r /config'))
     .action((path: string, flags: Flags) => remove(context, path, flags))
@@ -108,7 +116,7 @@ async function set(
   context: CommandContext,
   path: string,
   text: string | undefined,
-  { ifVersion, ttl }: Flags,
+  { ifRevision, ifVersion, ttl }: Flags,
 ): Promise<void> {
   const isPiped = text === undefined || text === '-'
   const value = isPiped ? await unlessAborted(readStdin(), context.signal) : Buffer.from(text)
@@ -122,7 +130,7 @@ async function set(
   const warning = checkValue(peer, path, value, before)
   const { revision, version } = await context.ask(peer, async (options) =>
     ttl === undefined
-      ? await peer.state.set(path, value, { ...options, ...given({ ifVersion }) })
+      ? await peer.state.set(path, value, { ...options, ...given({ ifRevision, ifVersion }) })
       : { ...(await peer.state.create(path, value, { ...options, ttlMs: ttl })), version: 1 },
   )
   if (warning !== undefined) context.output.note(`quorate: warning: ${warning}`)
@@ -158,10 +166,11 @@ function checkValue(
 
 async function remove(context: CommandContext, path: string, flags: Flags): Promise<void> {
   const peer = await context.connect()
-  const how = given({ recursive: flags.recursive, ifVersion: flags.ifVersion })
+  const { recursive, ifRevision, ifVersion } = flags
+  const how = given({ recursive, ifRevision, ifVersion })
   const { revision } = await context.ask(peer, (options) =>
     peer.state.delete(path, { ...options, ...how }).catch((error) => {
-      if (!hasCode(error, 'ERR_QUORATE_KEY_MISSING') || flags.recursive) throw error
+      if (!hasCode(error, 'ERR_QUORATE_KEY_MISSING') || recursive) throw error
       throw missing(peer, path, '--recursive deletes')
     }),
   )

@@ -15,6 +15,7 @@ export interface OperationOptions extends AbortOptions {
   readonly container?: boolean | undefined
   readonly ttlMs?: number | undefined
   readonly ifVersion?: number | undefined
+  readonly ifRevision?: number | undefined
   readonly recursive?: boolean | undefined
   readonly force?: boolean | undefined
   readonly from?: Cursor | 'now' | 'snapshot' | undefined
@@ -22,6 +23,7 @@ export interface OperationOptions extends AbortOptions {
 }
 
 const flags = ['ephemeral', 'sequential', 'container', 'recursive', 'force', 'reverse'] as const
+const conditions = ['ifVersion', 'ifRevision'] as const
 
 /** The default for omitted options. It skips validation. */
 export const noOptions = Object.freeze({})
@@ -32,7 +34,7 @@ export function checkOptions(options: OperationOptions, ...fields: readonly stri
   const isBare = options instanceof AbortSignal
   requireRule('options', options, !isBare, '{ signal }, not the signal itself')
   requireFields(undefined, options, [...fields, 'signal'])
-  const { signal, ifVersion, from } = options
+  const { signal, from } = options
   const isSignal = signal === undefined || signal instanceof AbortSignal
   requireRule('signal', signal, isSignal, 'an AbortSignal')
   for (const flag of flags) if (options[flag] !== undefined) requireBoolean(flag, options[flag])
@@ -43,8 +45,10 @@ export function checkOptions(options: OperationOptions, ...fields: readonly stri
   requireRule('ttlMs', ttlMs, hasOneEnd, 'left out for an ephemeral key or a container')
   // Undefined does not mean "omitted" here. `key?.version` yields it for a missing key, and an
   // unconditional write would overwrite a key created in the meantime.
-  const isVersion = !('ifVersion' in options) || isWhole(ifVersion, 0, Number.MAX_SAFE_INTEGER)
-  requireRule('ifVersion', ifVersion, isVersion, 'a whole number from 0 (use 0 for a missing key)')
+  for (const field of conditions) {
+    const isValid = !(field in options) || isWhole(options[field], 0, Number.MAX_SAFE_INTEGER)
+    requireRule(field, options[field], isValid, 'a whole number from 0 (use 0 for a missing key)')
+  }
   const isStart = from === undefined || from === 'now' || from === 'snapshot' || isCursor(from)
   requireRule('from', from, isStart, "'now', 'snapshot' or a cursor { cluster, epoch, revision }")
 }

@@ -39,15 +39,19 @@ export interface SetOptions {
    */
   readonly ttlMs?: number | undefined
   /**
-   * The version that the key must have; 0 means that it must not exist. An explicit undefined is
-   * rejected, so use `key?.version ?? 0` for a key that may be missing. @default any version, or a
+   * The `revision` that the key must have; 0 means that it must not exist. An explicit undefined is
+   * rejected, so use `key?.revision ?? 0` for a key that may be missing. @default any revision, or a
    * missing key
    */
+  readonly ifRevision?: number
+  /** Like `ifRevision`, but a key that is deleted and created again repeats its versions. */
   readonly ifVersion?: number
 }
 
 export interface DeleteOptions {
-  /** The version that the key must have. */
+  /** The `revision` that the key must have. */
+  readonly ifRevision?: number
+  /** Like `ifRevision`, but a key that is deleted and created again repeats its versions. */
   readonly ifVersion?: number
   /** Also deletes all keys below it. The key itself may then be missing. @default false */
   readonly recursive?: boolean | undefined
@@ -75,18 +79,19 @@ export function createOf(
   }
 }
 
+/** The caller handles `ifRevision`, as for `deleteOf`. */
 export function setOf(
   path: string,
   value: Uint8Array,
   options: SetOptions,
   limits: Limits,
 ): KeyOperation {
-  checkOptions(options, 'ifVersion', 'ephemeral', 'ttlMs')
+  checkOptions(options, 'ifRevision', 'ifVersion', 'ephemeral', 'ttlMs')
   const { ifVersion, ephemeral, ttlMs } = options
   const bytes = checkedValue(checkedPath(path, limits), value, limits)
   const lifetime = ephemeral ? 'session' : ttlMs
   if (lifetime !== undefined) {
-    const rule = 'left out with ephemeral or ttlMs (use create, or a transaction with a check)'
+    const rule = 'left out with ephemeral or ttlMs (use ifRevision)'
     requireRule('ifVersion', ifVersion, ifVersion === undefined, rule)
     return { type: 'put', path, value: bytes, lifetime }
   }
@@ -102,7 +107,7 @@ export function deleteOf(
   limits: Limits,
   ...fields: string[]
 ): KeyOperation {
-  checkOptions(options, 'ifVersion', 'recursive', ...fields)
+  checkOptions(options, 'ifRevision', 'ifVersion', 'recursive', ...fields)
   checkedPath(path, limits)
   const { ifVersion, recursive } = options
   return {

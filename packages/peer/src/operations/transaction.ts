@@ -3,6 +3,7 @@ import { QuorateError } from '@quorate/kernel'
 import type { Limits, Operation, Step } from '@quorate/replicated-state'
 import { type AbortOptions, checkOptions } from '../arguments/operation-arguments.ts'
 import { requireRule } from '../arguments/rules.ts'
+import { TransactionFailedError } from '../model/errors.ts'
 import {
   type Condition,
   type CreateOptions,
@@ -28,6 +29,8 @@ export class Transaction {
   readonly #limits: Limits
   readonly #commit: (operation: Operation, signal: AbortSignal | undefined) => Promise<Committed>
   readonly #steps: Step[] = []
+  /** The positions in `#steps` of the checks for `ifRevision`, which are no steps to the caller. */
+  readonly #implied: number[] = []
 
   constructor(
     limits: Limits,
@@ -53,12 +56,12 @@ export class Transaction {
 
   /** Like `state.set`. */
   set(path: string, value: Uint8Array, options: SetOptions = {}): this {
-    return this.#add(setOf(path, value, ofStep(options), this.#limits))
+    return this.#add(setOf(path, value, ofStep(options), this.#limits), options.ifRevision)
   }
 
   /** Like `state.delete`. */
   delete(path: string, options: DeleteOptions = {}): this {
-    return this.#add(deleteOf(path, ofStep(options), this.#limits))
+    return this.#add(deleteOf(path, ofStep(options), this.#limits), options.ifRevision)
   }
 
   /**
@@ -70,11 +73,22 @@ export class Transaction {
     checkOptions(options)
     const steps = [...this.#steps]
     checkSize(steps, this.#limits)
-    const { revision, keys } = await this.#commit({ type: 'transaction', steps }, options.signal)
-    return { revision, keys }
+    const implied = [...this.#implied]
+    try {
+      const { revision, keys } = await this.#commit({ type: 'transaction', steps }, options.signal)
+      return { revision, keys: keys.filter((_, at) => !implied.includes(at)) }
+    } catch (error) {
+      if (!(error instanceof TransactionFailedError) || implied.length === 0) throw error
+      const index = error.index - implied.filter((at) => at < error.index).length
+      throw new TransactionFailedError(index, error.path, error.cause as QuorateError)
+    }
   }
 
-  #add(step: Step): this {
+  #add(step: Step, revision?: number): this {
+    if (revision !== undefined) {
+      this.#implied.push(this.#steps.length)
+      this.#steps.push({ type: 'check-revision', path: step.path, revision })
+    }
     this.#steps.push(step)
     return this
   }

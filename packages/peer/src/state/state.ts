@@ -7,6 +7,7 @@ import type { Clock } from '@quorate/kernel'
 import {
   type Cursor,
   featureOf,
+  type KeyOperation,
   type KeyValue,
   readForResync,
   readSubtree,
@@ -18,11 +19,13 @@ import {
   checkedPath,
   checkOptions,
   noOptions,
+  type OperationOptions,
 } from '../arguments/operation-arguments.ts'
 import type { ClusterView } from '../contract/view.ts'
 import type { Lease } from '../leases/lease.ts'
 import type { LeaseClient, LeaseOptions } from '../leases/leases.ts'
 import { copyOfKey } from '../model/copies.ts'
+import { refusalOf, TransactionFailedError } from '../model/errors.ts'
 import type { Session } from '../model/session.ts'
 import {
   type AddOptions,
@@ -67,6 +70,8 @@ export interface LocalState {
   get: (path: string) => KeyValue | undefined
   children: (path: string, range?: ChildrenRange) => Children
 }
+
+type WriteOptions = Pick<OperationOptions, 'signal' | 'ifRevision' | 'force'>
 
 export class State {
   readonly local: LocalState
@@ -168,7 +173,7 @@ export class State {
   /**
    * Sets a key. With `ephemeral` or `ttlMs`, the key also gets that lifetime, whether or not it
    * exists and whichever session owned it. Without them, a key keeps its kind and restarts its TTL,
-   * and a missing key is created as a persistent key. `ifVersion: 0` means that it must not exist.
+   * and a missing key is created as a persistent key. `ifRevision: 0` means that it must not exist.
    * @throws QuorateError ERR_QUORATE_VERSION_MISMATCH { expected, actual }, ERR_QUORATE_STORE_FULL,
    * ERR_QUORATE_DISK_FULL, ERR_QUORATE_EPHEMERAL_PARENT; with a lifetime,
    * ERR_QUORATE_FEATURE_UNSUPPORTED { peers } while a peer of an earlier release is in the cluster
@@ -179,13 +184,13 @@ export class State {
     options: AbortOptions & SetOptions = noOptions,
   ): Promise<{ revision: number; version: number }> {
     const operation = setOf(path, value, options, this.#cluster.limits)
-    const { revision, keys } = await this.#requests.operate(operation, options.signal)
-    return { revision, version: keys[0]?.version ?? 0 }
+    const { revision, keys } = await this.#write(operation, options)
+    return { revision, version: keys.at(-1)?.version ?? 0 }
   }
 
   /**
    * Deletes a key. Keys below it remain unless `recursive` is set. With `force`, a call that finds
-   * nothing to delete resolves with revision 0. A key that exists must still match `ifVersion`.
+   * nothing to delete resolves with revision 0. A key that exists must still match its condition.
    * @throws QuorateError ERR_QUORATE_KEY_MISSING, ERR_QUORATE_VERSION_MISMATCH
    */
   async delete(
@@ -193,8 +198,23 @@ export class State {
     options: AbortOptions & DeleteOptions & { readonly force?: boolean | undefined } = noOptions,
   ): Promise<{ revision: number }> {
     const operation = deleteOf(path, options, this.#cluster.limits, 'force')
-    const { revision } = await this.#requests.operate(operation, options.signal, options.force)
+    const { revision } = await this.#write(operation, options)
     return { revision }
+  }
+
+  #write(step: KeyOperation, { signal, ifRevision, force }: WriteOptions): Promise<Committed> {
+    if (ifRevision === undefined) return this.#requests.operate(step, signal, force)
+    const check = { type: 'check-revision', path: step.path, revision: ifRevision } as const
+    const transaction = { type: 'transaction', steps: [check, step] } as const
+    return this.#requests.operate(transaction, signal, force).catch((error) => {
+      if (!(error instanceof TransactionFailedError)) throw error
+      // As with `ifVersion`, a delete that finds nothing reports that, and not its condition.
+      const isMissing = step.type === 'delete' && error.actual === 0
+      const hasMore = () => 'recursive' in step && this.#cluster.state.tree.hasChildren(step.path)
+      if (!isMissing || hasMore()) throw error.cause
+      if (force) return { ok: true, revision: 0, keys: [] }
+      throw refusalOf(step, { code: 'key-missing' })
+    })
   }
 
   /**
@@ -221,7 +241,7 @@ export class State {
 
   /**
    * Starts a transaction, which checks and changes several keys atomically in one revision:
-   * `await state.transaction().check('/a', { version: 3 }).set('/b', bytes).commit()`.
+   * `await state.transaction().check('/a', { revision }).set('/b', bytes).commit()`.
    */
   transaction(): Transaction {
     const { limits } = this.#cluster
@@ -283,7 +303,8 @@ export class State {
    * Without a cursor, it starts once this peer has first caught up, which needs a quorum. If the
    * watched keys changed in that catch-up, a watch from `'now'` also begins with a `resync`.
    *
-   * Creating `/a/b/c` adds `b` to `children('/a')`, but only a `recursive` watch of `/a` reports it.
+   * If creating `/a/b/c` adds `b` to `children('/a')`, a watch of `/a` that is not `recursive` gets a
+   * batch whose `changes` are empty. So it does when `b` goes.
    */
   watch(path: string, options: WatchOptions = noOptions): AsyncIterableIterator<WatchBatch> {
     checkOptions(options, 'recursive', 'from')

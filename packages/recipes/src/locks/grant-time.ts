@@ -36,5 +36,5 @@ async function write(state: KeyState, path: string, grantedAt: number): Promise<
   if (key === undefined || tag === undefined) return
   const value = encodeTag({ ...tag, waitedMs: Math.round(grantedAt - tag.since) })
   // Without the condition, a key that has just been deleted would return as a persistent one.
-  await state.set(path, value, { ifVersion: key.version })
+  await state.set(path, value, { ifRevision: key.revision })
 }

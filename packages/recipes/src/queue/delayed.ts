@@ -54,7 +54,7 @@ export async function reserveForPromotion(
   const padding = new Uint8Array(reservedBytes)
   try {
     if (key === undefined) await state.create(keys.delayed, padding, { container: true, signal })
-    else await state.set(keys.delayed, padding, { ifVersion: key.version, signal })
+    else await state.set(keys.delayed, padding, { ifRevision: key.revision, signal })
   } catch (error) {
     // The caller's own write reports an abort or a stop with the right outcome.
     if (error instanceof OperationAbandonedError || isConflict(error)) return
