@@ -36,6 +36,8 @@ export interface Change {
 export interface ChangeBatch {
   readonly revision: number
   readonly changes: readonly Change[]
+  /** The paths whose list of children has gained or lost an implicit parent. Never empty. */
+  readonly relisted?: readonly string[]
   /** The same changes as ZooKeeper's clients see them. Set only while node records are kept. */
   readonly nodes?: readonly NodeEvent[]
 }
@@ -75,6 +77,7 @@ export class Edit {
   readonly #emptied: string[] = []
   /** Containers created by this edit. They stay until a later edit empties them. */
   #newContainers: Set<string> | undefined
+  #relisted: Set<string> | undefined
 
   /** `wallMs` is the time for the node records. By default it is estimated from log time. */
   constructor({ tree, sessions, leases, records, time }: Edited, wallMs?: number) {
@@ -141,7 +144,17 @@ export class Edit {
   #deleted(key: KeyValue): void {
     this.#ownerOf(key)?.keys.delete(key.path)
     const { path, value, version } = key
+    this.#noteMissingParents(path)
     this.#note({ type: 'delete', path, value, version, revision: this.#revision }, key)
+  }
+
+  /** Called before a key is created, or after it is deleted: its missing parents come or go with it. */
+  #noteMissingParents(path: string): void {
+    let at = parentOf(path)
+    while (at !== rootPath && !this.#tree.hasChildren(at) && !this.#tree.has(at)) {
+      at = parentOf(at)
+      this.#relisted = (this.#relisted ?? new Set()).add(at)
+    }
   }
 
   #ownerOf(key: KeyValue | undefined): Owner | undefined {
@@ -191,7 +204,8 @@ export class Edit {
     if (this.#changes.length === 0 && !this.records?.events.length) return undefined
     this.#tree.revision = this.#revision
     this.#tree.clean()
-    const batch = { revision: this.#revision, changes: this.#changes }
+    let batch: ChangeBatch = { revision: this.#revision, changes: this.#changes }
+    if (this.#relisted !== undefined) batch = { ...batch, relisted: [...this.#relisted] }
     return this.records === undefined ? batch : { ...batch, nodes: this.records.events }
   }
 
@@ -312,6 +326,7 @@ export class Edit {
     const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs
     const key = { path, value, version, revision, owner, isContainer, ttlMs, expiresAt }
     const type = before === undefined ? 'create' : 'update'
+    if (before === undefined) this.#noteMissingParents(path)
     this.records?.beforePut(path)
     this.#note({ type, path, value: this.#tree.put(key), version, revision }, before)
     return { version }

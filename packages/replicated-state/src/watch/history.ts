@@ -25,6 +25,8 @@ export class WatchHistory {
   readonly #rows = new Queue<number>()
   /** The size of each batch. */
   readonly #weights = new Queue<number>()
+  /** The `relisted` paths of the batches that have some, by revision. */
+  readonly #relisted = new Map<number, readonly string[]>()
   #page = new Page(columns)
   #bytes = 0
   #since: number
@@ -38,12 +40,14 @@ export class WatchHistory {
     return this.#since
   }
 
-  add({ revision, changes }: ChangeBatch): void {
+  add({ revision, changes, relisted }: ChangeBatch): void {
     // A change of the root's data takes a revision, but changes no key.
     if (changes.length === 0) return
-    const bytes = bytesOf(changes)
+    let bytes = bytesOf(changes)
+    for (const path of relisted ?? []) bytes += path.length + 64
     if (bytes > this.#bounds.bytes) return this.beginAt(revision)
     for (const change of changes) this.#keep(change)
+    if (relisted !== undefined) this.#relisted.set(revision, relisted)
     this.#weights.push(bytes)
     this.#bytes += bytes
     while (this.#weights.length > this.#bounds.batches || this.#bytes > this.#bounds.bytes) {
@@ -56,12 +60,20 @@ export class WatchHistory {
     this.#holders.clear()
     this.#rows.clear()
     this.#weights.clear()
+    this.#relisted.clear()
     this.#bytes = 0
     this.#since = revision
   }
 
-  /** The batches after that revision, filtered to the wanted changes. Empty batches are omitted. */
-  after(revision: number, isWanted: (path: string) => boolean): readonly ChangeBatch[] {
+  /**
+   * The batches after that revision, filtered to the wanted changes. An empty batch is omitted, unless
+   * it has changed the children of `listed`.
+   */
+  after(
+    revision: number,
+    isWanted: (path: string) => boolean,
+    listed?: string,
+  ): readonly ChangeBatch[] {
     const batches: { revision: number; changes: Change[] }[] = []
     let from = this.#rows.length
     while (from > 0 && this.#revisionAt(from - 1) > revision) from--
@@ -76,7 +88,14 @@ export class WatchHistory {
       if (last?.revision === change.revision) last.changes.push(change)
       else batches.push({ revision: change.revision, changes: [change] })
     }
-    return batches
+    if (listed === undefined) return batches
+    const known = new Set(batches.map((batch) => batch.revision))
+    for (const [at, paths] of this.#relisted) {
+      if (at > revision && !known.has(at) && paths.includes(listed)) {
+        batches.push({ revision: at, changes: [] })
+      }
+    }
+    return batches.sort((a, b) => a.revision - b.revision)
   }
 
   #keep(change: Change): void {
@@ -99,6 +118,7 @@ export class WatchHistory {
   #dropOldest(): void {
     this.#bytes -= this.#weights.shift() as number
     this.#since = this.#revisionAt(0)
+    this.#relisted.delete(this.#since)
     while (this.#rows.length > 0 && this.#revisionAt(0) === this.#since) {
       this.#holders.shift()
       this.#rows.shift()

@@ -4,7 +4,8 @@
  *
  * With `recursive`, a watch of `path` sees every key of the subtree, including `path`. Otherwise it
  * sees the key at `path` and the keys directly below it. A name that is only the implicit parent of
- * a deeper key is not a key, and is not reported.
+ * a deeper key is not a key, so no change reports it. When it comes or goes, the watch gets a batch all
+ * the same, whose changes may be empty.
  *
  * Invariant W1: a watch receives each matching change once, in revision order. When that is
  * impossible (the history is gone, a snapshot was installed, or the watch fell behind), it receives
@@ -140,11 +141,12 @@ export class WatchHub {
       return
     }
     const isWanted = (changed: string) => isSeen(changed, path, recursive)
-    for (const batch of this.#history.after(from.revision, isWanted)) queue.resume(batch)
+    const listed = recursive ? undefined : path
+    for (const batch of this.#history.after(from.revision, isWanted, listed)) queue.resume(batch)
   }
 
   /** For each watched path that the batch affects, the changes that its watches see. */
-  #matches({ changes }: ChangeBatch): Map<WatchFeed, readonly Change[]> {
+  #matches({ changes, relisted }: ChangeBatch): Map<WatchFeed, readonly Change[]> {
     const matches = new Map<WatchFeed, Change[]>()
     const match = (watched: Watched | undefined, change: Change) => {
       if (watched === undefined) return
@@ -162,6 +164,10 @@ export class WatchHub {
       if (at !== parent) above = this.#above(at)
       parent = at
       for (const watched of above) match(watched, change)
+    }
+    for (const path of relisted ?? []) {
+      const feed = this.#direct.get(path)?.feed
+      if (feed !== undefined && !matches.has(feed)) matches.set(feed, [])
     }
     return matches
   }

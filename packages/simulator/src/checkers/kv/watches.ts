@@ -1,7 +1,8 @@
 /**
  * W1: a watch sees each matching change once, in revision order, or an explicit resync. Watchers
  * open and close at random. Some are slow, some have a small queue, and some resume after a restart
- * from where the previous process run stopped.
+ * from where the previous process run stopped. A watch that is not recursive also gets a batch when
+ * a deeper key adds or removes a child, and gets no other batch without changes.
  */
 import {
   type Change,
@@ -16,6 +17,7 @@ import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 import { describeChange, textOf } from '../../workload/history.ts'
 import type { Oracle } from '../oracle.ts'
+import { ChildLists } from './child-lists.ts'
 
 const watched = ['/', '/a', '/a/1', '/b', '/e', '/e/1', '/n', '/n/x', '/n/z', '/k/c', '/q']
 const watchersPerRun = 3
@@ -43,17 +45,20 @@ interface Bookmark {
 export class Watches implements Observer {
   readonly #simulation: Simulation
   #oracle: Oracle
+  #lists: ChildLists
   readonly #watchers = new Set<Watcher>()
   readonly #bookmarks = new Map<string, Bookmark[]>()
 
   constructor(simulation: Simulation, oracle: Oracle) {
     this.#simulation = simulation
     this.#oracle = oracle
+    this.#lists = new ChildLists(oracle)
   }
 
   /** Compares all later changes with this cluster's history. */
   follow(oracle: Oracle): void {
     this.#oracle = oracle
+    this.#lists = new ChildLists(oracle)
   }
 
   readonly onStart = (run: ProcessRun): void => {
@@ -89,7 +94,7 @@ export class Watches implements Observer {
       const { revision } = run.host.cluster.state.tree
       if (position === undefined) continue
       for (let missed = position + 1; missed <= revision; missed++) {
-        if (this.#matching(watcher, missed).length === 0) continue
+        if (!this.#isDue(watcher, missed)) continue
         const text = `the watch of ${path} at ${run.name} never received revision ${missed}`
         this.#simulation.report('W1', text)
       }
@@ -166,10 +171,11 @@ export class Watches implements Observer {
       this.#broken(watcher, `receives revision ${revision} after ${position}`)
     }
     for (let missed = position + 1; missed < revision; missed++) {
-      if (this.#matching(watcher, missed).length > 0) {
+      if (this.#isDue(watcher, missed)) {
         this.#broken(watcher, `receives revision ${revision} but skipped ${missed}`)
       }
     }
+    if (!this.#isDue(watcher, revision)) this.#broken(watcher, `wakes for revision ${revision}`)
     const reported = changes.map(describeChange).join()
     const expected = this.#matching(watcher, revision).map(describeChange).join()
     if (reported !== expected) this.#broken(watcher, `receives ${reported} instead of ${expected}`)
@@ -185,6 +191,11 @@ export class Watches implements Observer {
     const reported = entries.map(describeKey).sort().join()
     if (reported !== expected)
       this.#broken(watcher, `resyncs to ${reported} instead of ${expected}`)
+  }
+
+  #isDue(watcher: Watcher, revision: number): boolean {
+    if (this.#matching(watcher, revision).length > 0) return true
+    return !watcher.recursive && this.#lists.hasChanged(watcher.path, revision)
   }
 
   #matching(watcher: Watcher, revision: number): Change[] {

@@ -71,4 +71,16 @@ export const keyMutations: readonly Mutation[] = [
     alsoSeenBy: ['S3', 'W1', 'S4'],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
   },
+  {
+    invariant: 'W1',
+    name: 'a watch misses a child that a deeper key adds or removes',
+    edits: [
+      {
+        file: 'replicated-state/src/watch/hub.ts',
+        find: 'matches.set(feed, [])',
+        replace: 'continue',
+      },
+    ],
+    plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
+  },
 ]
