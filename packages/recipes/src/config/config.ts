@@ -13,11 +13,12 @@
 import type { AbortOptions, Json, KeyValue } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions, checkPeer, requireWhole } from '../arguments.ts'
-import { compareAndSet, setIfSame } from '../contention/compare-and-set.ts'
+import { compareAndSet } from '../contention/compare-and-set.ts'
 import { asJson, decodeJson, encodeJson, isSameJson } from '../keys/json.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { warn } from '../warning.ts'
+import { checkWithDefaults } from './defaults.ts'
 import { configInvalidError } from './errors.ts'
 import { ConfigEmitter, type ConfigRefusal } from './events.ts'
 import { type ConfigVersion, historyOf, historyPath, historySteps, maxHistory } from './history.ts'
@@ -27,7 +28,10 @@ import { type Accepted, withUnknownFields } from './unknown-fields.ts'
 export interface ConfigOptions<Input, Output> extends AbortOptions {
   /** A schema from any Standard Schema library. Its input must be JSON-serializable. */
   readonly schema: StandardSchema<Input, Output>
-  /** The value to use while nothing is stored. The schema must accept it. */
+  /**
+   * The value to use while nothing is stored. Its top-level fields also fill in those that a stored
+   * value lacks. The schema must accept it.
+   */
   readonly defaults: NoInfer<Input>
   /** How many stored values the history keeps, from 0 to 100. @default 10 */
   readonly history?: number | undefined
@@ -36,7 +40,7 @@ export interface ConfigOptions<Input, Output> extends AbortOptions {
 /** Without a schema, any stored JSON is accepted. Its type is taken on trust. */
 export interface PlainConfigOptions<T> extends Omit<ConfigOptions<T, T>, 'schema' | 'defaults'> {
   readonly schema?: undefined
-  /** The value to use while nothing is stored. */
+  /** The value to use while nothing is stored, and the top-level fields that a stored value lacks. */
   readonly defaults: T
 }
 
@@ -124,16 +128,15 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
     requireRule('replaceRefused', replaceRefused, isFlag, 'true or false')
     const { state } = this.#peer
     const updated = await compareAndSet(state, { path: this.#path, signal }, async (key) => {
-      const { schema } = this.#options
       const stored = await this.#check(key)
       const isReplaced = replaceRefused && stored.issues !== undefined
       const before = isReplaced ? this.#good : accepted(this.#path, 'stored', stored)
       const json = asJson('value', await change(before.value))
-      const { value } = accepted(this.#path, 'update', await check(schema, json))
-      const complete = await withUnknownFields(schema, before, { json, value })
+      const next = accepted(this.#path, 'update', await checkWithDefaults(this.#options, json))
+      const complete = await withUnknownFields(this.#options.schema, before, next)
       return async () => {
         await this.#commit(key, complete, signal)
-        return value
+        return next.value
       }
     })
     // The value is already stored, so an abort now only ends the wait.
@@ -165,7 +168,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
     const path = this.#path
     const steps = historySteps(this.#peer, path, { value, keep: this.#options.history })
     const transaction = this.#peer.state.transaction()
-    setIfSame(transaction, { path, value: encodeJson(value), read })
+    transaction.set(path, encodeJson(value), { ifRevision: read?.revision ?? 0 })
     if (steps.create !== undefined) {
       transaction.create(`${historyPath(path)}/value-`, steps.create, { sequential: true })
     }
@@ -176,9 +179,9 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
   /** Restores the last valid value from the history, so that it survives a restart. */
   async #recall(): Promise<void> {
     for (const { value } of historyOf(this.#peer.state.local, this.#path).toReversed()) {
-      const checked = await check(this.#options.schema, value)
+      const checked = await checkWithDefaults(this.#options, value)
       if (checked.issues !== undefined) continue
-      this.#good = { json: value, value: checked.value }
+      this.#good = checked
       return
     }
   }
@@ -229,8 +232,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
   async #check(key: KeyValue | undefined): Promise<Accepted<Output> | Refused> {
     const json = key === undefined ? this.#options.defaults : decodeJson(key.value)
     if (json === undefined) return { issues: [{ message: 'the stored value is not valid JSON' }] }
-    const checked = await check(this.#options.schema, json)
-    return checked.issues === undefined ? { json, value: checked.value } : checked
+    return await checkWithDefaults(this.#options, json)
   }
 }
 

@@ -160,13 +160,15 @@ describe('a configuration', () => {
   it('opens with the last valid value if the stored one is invalid, and replaces it on request', async () => {
     const limits = (value: unknown) => {
       const { limit } = value as { limit?: number }
-      return limit === undefined ? { issues: [{ message: 'no limit' }] } : { value: { limit } }
+      return typeof limit !== 'number'
+        ? { issues: [{ message: 'no limit' }] }
+        : { value: { limit } }
     }
     validate = limits
     const first = await open({ limit: 3 })
     for (const limit of [400, 500]) await done(first.update(() => ({ limit })))
     validate = (value) => ({ value })
-    await done(first.update(() => ({ max: 1 })))
+    await done(first.update(() => ({ limit: 'none' })))
     validate = limits
     const opened = await open({ limit: 3 })
     assert.deepEqual(opened.value, { limit: 500 })
@@ -177,6 +179,28 @@ describe('a configuration', () => {
     assert.deepEqual([opened.value, opened.refused], [{ limit: 501 }, undefined])
     await done(opened.update(more, { replaceRefused: true }))
     assert.deepEqual(opened.value, { limit: 502 })
+  })
+
+  it('gives a stored value the top-level fields that the defaults have gained', async () => {
+    const old = await open({ limit: 3, hosts: { a: 1 }, banner: 'hi' })
+    await done(old.update(() => ({ limit: 250, hosts: {}, banner: null })))
+    validate = (value) => (value.login ? { value } : { issues: [{ message: 'no login' }] })
+    const next = await open({ limit: 3, hosts: { a: 1 }, banner: 'hi', login: true })
+    assert.deepEqual(next.value, { limit: 250, hosts: {}, banner: null, login: true })
+    // As in a rollback to an entry of the history.
+    const updated = await done(next.update(() => ({ limit: 7 })))
+    assert.deepEqual(updated, { limit: 7, hosts: { a: 1 }, banner: 'hi', login: true })
+    assert.deepEqual([next.value, peer.state.json.local.get(path)?.value], [updated, updated])
+  })
+
+  it('fills in nothing for an array, or for another variant of a strict union', async () => {
+    validate = (value) =>
+      'host' in value && 'file' in value ? { issues: [{ message: 'both' }] } : { value }
+    const opened = await open({ host: 'a' })
+    for (const value of [{ file: 'b' }, [1]]) {
+      await done(opened.update(() => value))
+      assert.deepEqual([opened.value, (await open({ host: 'a' })).value], [value, value])
+    }
   })
 
   it('keeps the settings of a newer version when an older one updates its own', async () => {
