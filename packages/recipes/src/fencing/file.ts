@@ -32,11 +32,13 @@ export interface FencedFile {
  * empty.
  *
  * @throws QuorateError ERR_QUORATE_STALE_TOKEN: the file was written or claimed with a higher
- * token.
+ * token. ERR_QUORATE_OPTION: an ordinary file is at `path`, and has not been imported.
  */
 export async function claimFenced(path: string, token: bigint): Promise<void> {
   requireRule('token', token, isToken(token), 'a bigint from 0 to 2^63 - 1')
-  await refuseIfStale(path, token)
+  const { tokens, latest } = await readVersions(path, stat)
+  requireHighest(path, token, tokens)
+  if (latest === undefined) await refuseOrdinaryFile(path)
   await createClaim(path, token)
   const file = await readFenced(path)
   if (file === undefined || file.token < token) {
@@ -61,19 +63,31 @@ export async function writeFenced(
   token: bigint,
 ): Promise<void> {
   requireRule('token', token, isToken(token), 'a bigint from 0 to 2^63 - 1')
-  await refuseIfStale(path, token)
+  requireHighest(path, token, (await readVersions(path, stat)).tokens)
   await createClaim(path, token)
   await publish(path, data, token, replaceFile)
   await finish(path, token)
 }
 
-/** Returns what the latest holder wrote or claimed, or undefined if there is no version yet. */
+/**
+ * Returns what the latest holder wrote or claimed, or undefined if there is no version yet.
+ *
+ * @throws QuorateError ERR_QUORATE_OPTION: an ordinary file is at `path`, and has not been imported.
+ */
 export async function readFenced(path: string): Promise<FencedFile | undefined> {
-  return (await readVersions(path, (file) => readFile(file))).latest
+  const { latest } = await readVersions(path, (file) => readFile(file))
+  if (latest === undefined) await refuseOrdinaryFile(path)
+  return latest
 }
 
-async function refuseIfStale(path: string, token: bigint): Promise<void> {
-  requireHighest(path, token, (await readVersions(path, stat)).tokens)
+/** Its data would read as empty. It is not copied, because its writers may still be running. */
+async function refuseOrdinaryFile(path: string): Promise<void> {
+  const file = await stat(path).catch((error) => {
+    if (!hasCode(error, 'ENOENT')) throw error
+  })
+  const rule =
+    'a fenced file, not an ordinary one (stop its writers, and import it once with `await writeFenced(path, await readFile(path), 0n)`; or move it away)'
+  requireRule('path', path, !file?.isFile() || file.size === 0, rule)
 }
 
 function requireHighest(path: string, token: bigint, [highest = 0n]: readonly bigint[]): void {

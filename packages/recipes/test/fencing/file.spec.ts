@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { mkdtemp, readdir, rename, rm, writeFile } from 'node:fs/promises'
+import { mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { claimFenced, readFenced, writeFenced } from '../../src/fencing/file.ts'
@@ -34,6 +34,27 @@ describe('a fenced file', () => {
     await writeFenced(path, new TextEncoder().encode('c'), 10n)
     assert.deepEqual(await read(), [10n, 'c'])
     assert.deepEqual(await names(), namesOf(10), 'superseded versions are removed')
+  })
+
+  it('an ordinary file at the path is refused until it is imported', async () => {
+    await writeFile(path, 'a year of entries')
+    const refusal = {
+      code: 'ERR_QUORATE_OPTION',
+      message: /import it once with `await writeFenced/,
+    }
+    await assert.rejects(claimFenced(path, 7n), refusal)
+    await assert.rejects(readFenced(path), refusal)
+    assert.deepEqual(await names(), ['report.json'])
+    await writeFenced(path, await readFile(path), 0n)
+    await claimFenced(path, 7n)
+    assert.deepEqual(await read(), [7n, 'a year of entries'])
+    await assert.rejects(writeFenced(path, await readFile(path), 0n), isStaleToken)
+  })
+
+  it('an empty ordinary file has nothing to import', async () => {
+    await writeFile(path, '')
+    await claimFenced(path, 7n)
+    assert.deepEqual(await read(), [7n, ''])
   })
 
   it('an old holder is refused, and changes nothing', async () => {
