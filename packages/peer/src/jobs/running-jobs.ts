@@ -2,7 +2,7 @@
 import type { RealTime, RealTimer } from '../async/real-time.ts'
 import type { Logger } from '../reporting/logger.ts'
 import { beforeStopKey } from './before-stop.ts'
-import { closingKey } from './closing.ts'
+import { closingKey, withdrawalsKey } from './closing.ts'
 import { type Drained, defaultDrainMs } from './drain-options.ts'
 import { drainingError } from './draining-error.ts'
 import { callJob, enclosingCalls } from './job-calls.ts'
@@ -31,6 +31,7 @@ export class RunningJobs implements Jobs {
   readonly time: RealTime
   readonly isShared: boolean
   declare readonly [closingKey]: AbortSignal
+  declare readonly [withdrawalsKey]: Set<Promise<void>>
   readonly call = callJob
   readonly enclosing = enclosingCalls
   readonly #warn: (text: string) => void
@@ -59,6 +60,7 @@ export class RunningJobs implements Jobs {
     Object.defineProperty(this, jobHazardsKey, { value: hazards, configurable: true })
     Object.defineProperty(this, closingKey, { value: this.#closing.signal, configurable: true })
     Object.defineProperty(this, beforeStopKey, { value: new Set(), configurable: true })
+    Object.defineProperty(this, withdrawalsKey, { value: new Set(), configurable: true })
     this.#announceOtherWork = announce
     this.isShared = isShared
     this.draining.addEventListener('abort', () => this.#closing.abort(this.draining.reason))

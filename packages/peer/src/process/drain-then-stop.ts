@@ -6,7 +6,7 @@ import { QuorateError } from '@quorate/kernel'
 import { processWide } from '../async/process-wide.ts'
 import { realTime } from '../async/real-time.ts'
 import { beforeStopMs } from '../jobs/before-stop.ts'
-import { closingKey } from '../jobs/closing.ts'
+import { closingKey, withdrawalsKey } from '../jobs/closing.ts'
 import { defaultDrainMs } from '../jobs/drain-options.ts'
 import type { RunningJobs } from '../jobs/running-jobs.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
@@ -33,6 +33,9 @@ const afterDrainMs = 5_000
 
 /** The longest time that `isForGood` takes: the timeout of `isScaledAway`. */
 const askingMs = 5_000
+
+/** How long the servers stay open for the withdrawal of services, which needs a quorum. */
+const maxWithdrawalMs = 1_000
 
 const drains = processWide('signalDrains', () => new Set<Promise<unknown>>())
 const cleanups = processWide('signalCleanups', () => new Set<Promise<unknown>>())
@@ -92,11 +95,21 @@ async function closeThenDrain(
   if (closers !== undefined) {
     jobs.beginClosing(drainMs)
     markAsStop(jobs[closingKey].reason)
-    await closers.close(Math.floor(drainMs / 2))
+    const withdrawals = jobs[withdrawalsKey]
+    const waitMs = withdrawals.size > 0 ? Math.min(maxWithdrawalMs, Math.floor(drainMs / 10)) : 0
+    if (waitMs > 0) await settledWithin(waitMs, withdrawals)
+    await closers.close(Math.floor(drainMs / 2) - waitMs)
   }
   const drained = peer.drain({ timeoutMs: closers === undefined ? timeoutMs : undefined })
   markAsStop(jobs.draining.reason)
   await Promise.all([drained, closers?.finish(Math.ceil(drainMs / 2))])
+}
+
+async function settledWithin(ms: number, promises: Iterable<Promise<void>>): Promise<void> {
+  const late = Promise.withResolvers<void>()
+  const timer = realTime.setTimeout(late.resolve, ms)
+  await Promise.race([Promise.allSettled(promises), late.promise])
+  realTime.clearTimeout(timer)
 }
 
 function cleanUp(functions: readonly (() => unknown)[], warn: Warn, closers?: Closers) {

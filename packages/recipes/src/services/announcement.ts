@@ -1,12 +1,14 @@
 /**
  * Keeps one instance of a service listed while it is healthy. It lists the instance again in each
- * new session, and removes it while it is unhealthy.
+ * new session, and removes it while it is unhealthy. A shutdown withdraws it before the servers close.
  */
 import { once } from 'node:events'
-import type { AbortOptions, Json } from '@quorate/peer'
+import { type AbortOptions, type Jobs, type Json, onAbort } from '@quorate/peer'
+import { withdrawalsKey } from '@quorate/peer/stateless'
 import { checkOptions } from '../arguments.ts'
 import { releasedError, stoppedError } from '../errors.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
+import { closingOf } from '../peer/jobs.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { type Pause, pause as realPause } from '../waiting/pause.ts'
 import { Health, type HealthOptions } from './health.ts'
@@ -33,6 +35,7 @@ export class Announcement implements AsyncDisposable {
     const stopped = () => this.#over(stoppedError(undefined))
     view.ended(signal).then(stopped, () => {})
     this.#kept = this.#keep(async () => (await checks?.healthy()) ?? signal)
+    if (view.peer?.jobs !== undefined) this.#withdrawAtShutdown(view.peer.jobs)
   }
 
   /** Whether this peer considers the instance listed. False while unhealthy or between sessions. */
@@ -42,7 +45,8 @@ export class Announcement implements AsyncDisposable {
 
   /**
    * Aborts when the announcement ends for good: it is withdrawn (ERR_QUORATE_RELEASED), an operator
-   * removed its key (ERR_QUORATE_FORCE_RELEASED), or the peer stopped (ERR_QUORATE_STOPPED).
+   * removed its key (ERR_QUORATE_FORCE_RELEASED), a shutdown began (ERR_QUORATE_DRAINING), or the
+   * peer stopped (ERR_QUORATE_STOPPED).
    */
   get signal(): AbortSignal {
     return this.#end.signal
@@ -69,6 +73,15 @@ export class Announcement implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.withdraw()
+  }
+
+  #withdrawAtShutdown(jobs: Jobs): void {
+    const closing = closingOf(jobs)
+    const ignore = onAbort(closing, () => {
+      this.#over(closing.reason)
+      Reflect.get(jobs, withdrawalsKey)?.add(this.#kept)
+    })
+    void this.#kept.then(ignore)
   }
 
   #over(reason: unknown): void {

@@ -2,7 +2,7 @@
  * Service discovery. Instances announce themselves in one of two views:
  *
  * `consistent` (replicated keys): all peers see the same sequence of lists. An instance is listed
- * until it is withdrawn or its session ends. On the minority side of a partition, nothing can be
+ * until it is withdrawn, its peer shuts down or its session ends. On the minority side of a partition, nothing can be
  * announced, and `watch` and `pick` return the last known list.
  *
  * `available` (gossip): each side of a partition announces and sees the instances that it can
@@ -18,6 +18,7 @@ import type { AbortOptions, Json } from '@quorate/peer'
 import { requireFields, requireRule } from '@quorate/peer/stateless'
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
 import { asJson } from '../keys/json.ts'
+import { closingOf, jobsOf } from '../peer/jobs.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { endingIterator } from '../waiting/ending-iterator.ts'
 import { Announcement } from './announcement.ts'
@@ -46,9 +47,9 @@ export interface Services<T = Json> {
    * check. `data` must be JSON-serializable. In the `available` view, all of a peer's metadata must
    * fit in 512 bytes.
    *
-   * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED; or the reason of `signal`, which
-   * withdraws the instance. ERR_QUORATE_OVERLOADED, ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL:
-   * its first key could not be written
+   * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_DRAINING, ERR_QUORATE_STOPPED; or the reason
+   * of `signal`, which withdraws the instance. ERR_QUORATE_OVERLOADED, ERR_QUORATE_STORE_FULL,
+   * ERR_QUORATE_DISK_FULL: its first key could not be written
    */
   announce: (data: T, options?: AnnounceOptions) => Promise<Announcement>
   /** Lists the instances, as up to date as `state.get`. The `available` view answers locally. */
@@ -81,6 +82,7 @@ export function services(peer: GossipPeer, name: string, options: ServicesOption
   return {
     async announce(data, options = {}) {
       checkOptions(options, 'health')
+      closingOf(jobsOf(peer)).throwIfAborted()
       const announcement = new Announcement(view, asJson('data', data), options.health)
       await announcement.listed(options.signal)
       return announcement

@@ -1,8 +1,9 @@
-/** The state that an announcement reports before it has received any message. */
 import assert from 'node:assert/strict'
+import { withdrawalsKey } from '@quorate/peer/stateless'
 import { services } from '@quorate/recipes'
 import type { Announcement } from '../../src/services/announcement.ts'
 import { type Member, SimulatedCluster } from '../support/cluster.ts'
+import { createTestCluster } from '../support/test-cluster.ts'
 
 describe('an announcement', () => {
   it('is not listed in the first instruction after a pause that was too long', async () => {
@@ -21,5 +22,31 @@ describe('an announcement', () => {
     assert.equal(announcement?.isListed, false)
     process.resume()
     await cluster.until('it is listed again', () => announcement?.isListed === true)
+  })
+
+  for (const view of ['consistent', 'available'] as const) {
+    it(`is withdrawn from the ${view} view when a shutdown begins, ahead of its drain`, async () => {
+      await using cluster = await createTestCluster({ size: 1 })
+      const [peer] = cluster.peers
+      const api = services(peer, 'api', { view })
+      await (await api.announce(0)).withdraw()
+      const announcement = await api.announce(1)
+      peer.jobs.beginClosing(20_000)
+      assert.equal(peer.jobs[withdrawalsKey].size, 1)
+      await Promise.all(peer.jobs[withdrawalsKey])
+      assert.equal(api.pick(), undefined)
+      assert.equal(announcement.signal.reason.code, 'ERR_QUORATE_DRAINING')
+      await assert.rejects(api.announce(2), { code: 'ERR_QUORATE_DRAINING' })
+      assert.deepEqual(await api.list(), [])
+    })
+  }
+
+  it('is withdrawn by a plain drain', async () => {
+    await using cluster = await createTestCluster({ size: 1 })
+    const api = services(cluster.peers[0], 'api')
+    await api.announce(1)
+    await cluster.peers[0].drain()
+    await cluster.advance(100)
+    assert.deepEqual(await api.list(), [])
   })
 })
