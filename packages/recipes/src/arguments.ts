@@ -1,8 +1,7 @@
 /** Validates the arguments of recipes before anything is sent. */
 
-import type { AbortOptions, Peer, Session, State } from '@quorate/peer'
+import { type AbortOptions, type Peer, QuorateError, type Session, type State } from '@quorate/peer'
 import { checkOptions as checkPeerOptions, isWhole, requireRule } from '@quorate/peer/stateless'
-import { warnOnce } from './warning.ts'
 
 /** The part of `peer.state` that a recipe uses. */
 export type RecipeState = Pick<
@@ -30,25 +29,22 @@ export function checkOptions(options: AbortOptions, ...fields: readonly string[]
   checkPeerOptions(options, ...fields)
 }
 
-/**
- * Checks the arguments after the last one that `call` takes. A callback is refused, because it
- * would never run. Options only cause a warning, because 0.1.0 ignored them.
- */
-export function checkNoMore(call: string, extra: readonly unknown[], peer?: RecipePeer): void {
+/** Refuses arguments after the last one that `call` takes, because they would have no effect. */
+export function checkNoMore(call: string, extra: readonly unknown[], _peer?: RecipePeer): void {
   for (const argument of extra) {
     refuseCallback(argument)
     if (argument === undefined || argument === null) continue
     const isOptions = typeof argument === 'object' && !(argument instanceof AbortSignal)
-    const fields = isOptions ? Object.keys(argument) : []
-    if (isOptions && fields.length === 0) continue
-    const what = isOptions ? `the unknown options ${fields.join(', ')}` : 'a further argument'
-    const isAboutTime = !isOptions || /ttl|expir|duration|lease|timeout|signal/i.test(what)
-    warnOnce(peer, `${call} ignores ${what}${isAboutTime ? timeAdvice : ''}`)
+    const [option] = isOptions ? Object.keys(argument) : ['a further argument']
+    if (option === undefined) continue
+    const isAboutTime = !isOptions || /ttl|expir|duration|lease|timeout|signal|wait/i.test(option)
+    const rule = `left out (${call} does not take it${isAboutTime ? timeAdvice : ''})`
+    throw new QuorateError('ERR_QUORATE_OPTION', `${option} must be ${rule}`, { option, rule })
   }
 }
 
 const timeAdvice =
-  "; what is held lasts until its release or the end of the peer's session, and the call that waits takes { signal }"
+  "; what is held lasts until its release or the end of the peer's session, and the call that waits takes the limits, such as { signal }"
 
 function refuseCallback(argument: unknown): void {
   const rule = 'left out (this call would never run it; locks and elections have run(fn))'

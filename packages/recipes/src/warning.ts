@@ -82,13 +82,3 @@ export function warn(
   else if ('err' in fields) emitWithStack(text, fields.err)
   else emitWarning(text)
 }
-
-const warned = new Set<string>()
-const maxWarned = 100
-
-/** Emits each text once per process, for mistakes in calls that are made on every request. */
-export function warnOnce(peer: LoggingPeer | undefined, text: string): void {
-  if (warned.has(text) || warned.size >= maxWarned) return
-  warned.add(text)
-  warn(peer, text)
-}

@@ -1,7 +1,6 @@
 import { type Peer, QuorateError } from '@quorate/peer'
-import { groupOf } from './groups.ts'
 
-/** An unknown option only warns, because applications bring along those of the Redis adapter. */
+/** An unknown option throws. Ignoring a `channelPrefix` would let two applications share events. */
 export function checkArguments(peer: Peer, options: object | undefined, known: string[]): void {
   const { key, onLoss }: { key?: string; onLoss?: unknown } = options ?? {}
   requireRule(
@@ -12,11 +11,8 @@ export function checkArguments(peer: Peer, options: object | undefined, known: s
   requireRule('options', typeof options !== 'string', 'an object, such as { key }')
   requireRule('key', typeof (key ?? '') === 'string', 'a string')
   requireRule('onLoss', !onLoss || typeof onLoss === 'function', 'a function')
-  const unknown = Object.keys(options ?? {}).filter((name) => !known.includes(name))
-  if (unknown.length > 0)
-    groupOf(peer, key).warn(
-      `ignores the unknown options ${unknown.join(', ')}; use only ${known.join(' and ')}`,
-    )
+  const rule = `left out (no such option; the options are ${known.join(', ')})`
+  for (const name of Object.keys(options ?? {})) requireRule(name, known.includes(name), rule)
 }
 
 export function requireRule(option: string, isMet: boolean, rule: string): void {

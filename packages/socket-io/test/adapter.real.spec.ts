@@ -522,12 +522,12 @@ describe('the Socket.IO adapter', function () {
     })
   }
 
-  it('warns of unknown options, and refuses wrong arguments', async () => {
+  it('refuses unknown options and wrong arguments', async () => {
     await start()
     const [peer] = cluster.peers
-    createAdapter(peer, { requestsTimeout: 1 })
-    const emitter = createEmitter(peer, { parser: {} })
-    assertWarned(/unknown options requestsTimeout.*unknown options parser/s)
+    assert.throws(() => createAdapter(peer, { channelPrefix: 'a' }), /channelPrefix .* are key, /)
+    assert.throws(() => createEmitter(peer, { parser: {} }), { code: 'ERR_QUORATE_OPTION' })
+    const emitter = createEmitter(peer)
     for (const options of ['admin', { key: {} }, { onLoss: true }])
       assert.throws(() => createAdapter(peer, options), { code: 'ERR_QUORATE_OPTION' })
     assert.throws(() => emitter.emit('disconnect'), /reserved/)

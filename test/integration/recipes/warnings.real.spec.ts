@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { leaderElection, lock, services } from '@quorate/recipes'
+import { leaderElection, services } from '@quorate/recipes'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 import { createTestCluster } from 'quorate/testing'
@@ -21,9 +21,6 @@ describe("the recipes' warnings", function () {
     }
     const stop = new AbortController()
     const { signal } = stop
-
-    Reflect.apply(lock, undefined, [peer, 'a', { forTheLogger: true }])
-    assert.equal(await errorOf(/ignores the unknown options forTheLogger/), undefined)
 
     const health = { check: () => Promise.reject(err) }
     const announcing = services(peer, 'api').announce({}, { health, signal })

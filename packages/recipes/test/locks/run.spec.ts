@@ -141,11 +141,13 @@ describe('run', function () {
       }
     })
 
-    it('still works with options that a lock does not have, and warns once', async () => {
-      const make = () => Reflect.apply(lock, undefined, [peer, 'a', { ttl: 5 }])
-      await done(make().run(make))
-      assert.equal(warnings.length, 1)
-      assert.match(warnings[0] ?? '', /ignores the unknown options ttl; what is held lasts/)
+    it('refuses options that a lock does not have, and says where they go', () => {
+      for (const option of ['ttl', 'waitMs']) {
+        const message = new RegExp(`^${option} must be left out .*the call that waits takes`)
+        const make = () => Reflect.apply(lock, undefined, [peer, 'a', { [option]: 5 }])
+        assert.throws(make, { code: 'ERR_QUORATE_OPTION', message })
+      }
+      assert.ok(Reflect.apply(lock, undefined, [peer, 'a', {}, undefined]))
     })
   })
 
