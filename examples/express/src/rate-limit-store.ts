@@ -16,7 +16,6 @@ export function rateLimitStore(peer: Peer, name: string, { timeoutMs = 5_000 } =
     const window = windowNow()
     const options = { ttlMs: Math.ceil(windowMs), signal: AbortSignal.timeout(timeoutMs) }
     const result = await peer.state.tryAdd(pathOf(key, window), delta, options)
-    if (result === undefined) throw new Error('a peer is too old to count requests; upgrade it')
     return { sum: Number(result.sum), resetTime: new Date((window + 1) * windowMs) }
   }
 

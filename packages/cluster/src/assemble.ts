@@ -6,7 +6,7 @@ import {
   type GrantLimits,
   type SessionId,
 } from '@quorate/replicated-state'
-import { LimitsPlanner } from './admin/limits-planner.ts'
+import { BaselineEntry } from './admin/baseline-entry.ts'
 import { RemoteRecoveries } from './admin/remote-recoveries.ts'
 import { RemoteTransfers } from './admin/remote-transfers.ts'
 import { SettingsChanges } from './admin/settings-changes.ts'
@@ -179,8 +179,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     ...exitReaders(parts, inbox, ports, options),
     ...lifelines.all,
     new PathWatch(parts),
-    options.limitsPlan && new LimitsPlanner(parts, options.limitsPlan),
-    new SettingsChanges(parts, hints),
+    new BaselineEntry(parts, options),
+    new SettingsChanges(parts, hints, options.features),
     recoveries,
     new RemoteTransfers(parts),
     hints,
@@ -328,7 +328,7 @@ function createLocalStatus(
   const status = new LocalStatus(
     id,
     expect,
-    { ...tags, boot: boot.counter, featureBits: featureBits(supported) },
+    { ...tags, boot: boot.counter, featureBits: featureBits(supported, supported) },
     (peer: PeerId) => allow === undefined || allow.includes(peer),
   )
   status.mayRejoin = ports.rejoin !== undefined

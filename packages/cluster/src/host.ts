@@ -26,9 +26,6 @@ import type {
   ClusterOptions,
 } from './contract/cluster.ts'
 import { OpenCommands } from './lan/open-commands.ts'
-import { featureMarks } from './routing/feature-marks.ts'
-import { valueRecord } from './routing/persistence.ts'
-import { decodeSettings } from './settings/settings.ts'
 import { datagramKinds } from './wire/datagram-kinds.ts'
 import { decodeTags } from './wire/tags.ts'
 
@@ -61,8 +58,6 @@ export class Host {
   #isRejoining = false
   #isStopped = false
   #hasExited = false
-  /** The values that storage does not have yet; see `#marked`. */
-  #missingMarks: readonly string[]
 
   /**
    * `stepped`: called after each step, before the first of its effects is performed.
@@ -82,9 +77,6 @@ export class Host {
       notify(notice)
     }
     this.#synced = ports.storage.isDurable ? synced : undefined
-    this.#missingMarks = [...featureMarks.keys()].filter(
-      (name) => ports.stored?.values.has(name) !== true,
-    )
     this.cluster = new Cluster(ports, options)
     this.#newDriver = () =>
       new Driver<ClusterInput, ClusterEffect>({
@@ -254,7 +246,7 @@ export class Host {
       case 'listen':
         return this.#ports.gossip?.listen(effect.isListening)
       case 'persist':
-        this.#unwritten.push({ number: effect.number, records: this.#marked(effect.records) })
+        this.#unwritten.push({ number: effect.number, records: effect.records })
         return this.#write()
       case 'configuration':
         this.#driver.limitDrift(this.cluster.settings.minDriftBound)
@@ -268,24 +260,6 @@ export class Host {
       default:
         return this.#notify(effect)
     }
-  }
-
-  /**
-   * Marks storage before it gets the first entry that enables a feature. An earlier release
-   * cannot read what may follow, and storage with such a value has a format that it refuses.
-   */
-  #marked(records: readonly StorageRecord[]): readonly StorageRecord[] {
-    const { configuration } = this.cluster.state
-    if (this.#missingMarks.length === 0 || configuration === undefined) return records
-    const features = decodeSettings(configuration.settings)?.features
-    if (features === undefined || features.length === 0) return records
-    const isDue = (name: string) => features.some((feature) => featureMarks.get(name)?.(feature))
-    if (!this.#missingMarks.some(isDue)) return records
-    const marks = this.#missingMarks
-      .filter(isDue)
-      .map((name) => valueRecord(name, Uint8Array.of(1)))
-    this.#missingMarks = this.#missingMarks.filter((name) => !isDue(name))
-    return [...marks, ...records]
   }
 
   /** Keeps one write in flight. Records that arrive meanwhile are batched into the next one. */
@@ -330,7 +304,6 @@ export class Host {
     this.cluster.renew(this.#ports)
     this.#unwritten = []
     this.#isWriting = this.#isRejoining = false
-    this.#missingMarks = [...featureMarks.keys()]
     this.#notify({ type: 'rejoined' })
     if (this.#isStopped) return
     const commands = this.#openCommands?.all ?? []

@@ -8,7 +8,6 @@ import {
   wanTiming,
 } from '@quorate/kernel'
 import { defaultLimits, features } from '@quorate/replicated-state'
-import { featureMarks } from '../src/routing/feature-marks.ts'
 import { CurrentSettings } from '../src/settings/current-settings.ts'
 import {
   changeSettings,
@@ -37,30 +36,21 @@ describe('the safety period', () => {
       const { safetyPeriodMs: _, ...times } = timing
       assert.deepEqual(encode(timing), Settings.encode({ ...times, ...others }))
       assert.deepEqual(decodeSettings(encode(timing))?.timing, timing)
-      assert.deepEqual(decodeSettings(retimed(encode(lanTiming), timing))?.features, [
-        'reconfigure',
-      ])
       assert.equal(safetyPeriodOf(timing), timing.sessionTimeoutMs)
     }
   })
 
-  it('enables its feature in the first settings of a cluster, in a way that stops 0.1.0', () => {
+  it('enables its feature in the first settings of a cluster, with the notice that 0.10.0 writes', () => {
     const bytes = encode(datacenterTiming)
     assert.deepEqual(decodeSettings(bytes)?.timing, datacenterTiming)
     assert.deepEqual(decodeSettings(bytes)?.features, ['safety-period'])
     assert.match(Settings.decode(bytes).algorithm, /needs a newer release.* safety-period/)
   })
 
-  it('marks a storage directory as the other features of 0.4.0 do', () => {
-    for (const needs of featureMarks.values())
-      assert.equal(needs('safety-period'), needs('reserve'))
-  })
-
-  it('is enabled by the change that sets it, and is unset by a timing without it', () => {
+  it('is set by a change, and is unset by a timing without it', () => {
     const there = retimed(encode(lanTiming), datacenterTiming)
-    assert.deepEqual(decodeSettings(there)?.features, ['reconfigure', 'safety-period'])
     assert.equal(decodeSettings(there)?.maxSessionTimeoutMs, 5_000)
-    const advanced = changeSettings(there, { feature: 'advance' })
+    const advanced = changeSettings(there)
     assert.deepEqual(decodeSettings(advanced)?.timing, datacenterTiming)
     assert.deepEqual(decodeSettings(retimed(there, lanTiming))?.timing, lanTiming)
   })

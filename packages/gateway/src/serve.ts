@@ -21,8 +21,6 @@ export interface ZooKeeperGateway extends AsyncDisposable {
  * Serves ZooKeeper's client protocol on the keys of this peer's cluster. Resolves when the port is
  * open; clients are served while the peer has a session. The gateway closes when the peer stops.
  *
- * The first client enables the feature `zookeeper`, after which peers of 0.1.0 cannot join.
- *
  * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_ADDRESS_IN_USE,
  * ERR_QUORATE_ADDRESS_UNAVAILABLE, ERR_QUORATE_STOPPED
  */

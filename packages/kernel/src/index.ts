@@ -65,13 +65,6 @@ export {
   type VoterHint,
   voteValue,
 } from './ports/storage.ts'
-export {
-  featuresValue,
-  fourthFeaturesValue,
-  laterFeaturesValue,
-  storageFormats,
-  thirdFeaturesValue,
-} from './ports/storage-formats.ts'
 export type { Position } from './position.ts'
 export { majority, majorityValue, type Tally, tally } from './quorum.ts'
 export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'

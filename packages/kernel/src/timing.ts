@@ -24,7 +24,7 @@ export interface Timing {
   /**
    * The unit of the waits that must not shrink with the session timeout: for an earlier cluster's
    * locks, for the list of replicas, and for a missing voter. If the session timeout is longer, that
-   * counts. Setting this enables the feature `safety-period`. @default the session timeout
+   * counts. @default the session timeout
    */
   readonly safetyPeriodMs?: number | undefined
   /** How often a member probes another one. */

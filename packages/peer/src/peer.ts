@@ -185,12 +185,11 @@ export class Peer extends PeerEmitter {
    * them all later fencing tokens. Use it when the cluster takes over from another, as `quorate
    * restore` does. It lowers nothing, changes no key, and cannot be undone.
    *
-   * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_FEATURE_UNSUPPORTED if a peer runs an earlier
-   * release (nothing has changed); ERR_QUORATE_STOPPED.
+   * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED
    */
   async advance(options: AdvanceOptions): Promise<void> {
-    const { state, admin, status } = this.#components
-    await advance({ state, admin, nameOf: status.nameOf }, options)
+    const { state, admin } = this.#components
+    await advance({ state, admin }, options)
   }
 
   /** Returns this peer's status and counters as one JSON document. */
@@ -226,12 +225,11 @@ export class Peer extends PeerEmitter {
    * the cluster's values and warns, as one with `bootstrap: 'auto'` always does. If `signal` aborts,
    * the change may still happen.
    *
-   * @throws QuorateError ERR_QUORATE_OPTION; ERR_QUORATE_FEATURE_UNSUPPORTED while a peer of an
-   * earlier release is in the cluster (nothing has changed); ERR_QUORATE_STOPPED.
+   * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED
    */
   async reconfigure(options: ReconfigureOptions): Promise<void> {
-    const { host, requests, admin, status } = this.#components
-    await reconfigure({ cluster: host.cluster, requests, admin, nameOf: status.nameOf }, options)
+    const { host, requests, admin } = this.#components
+    await reconfigure({ cluster: host.cluster, requests, admin }, options)
   }
 
   /**

@@ -86,9 +86,3 @@ export function itemExistsError(path: string, id: string): QuorateError {
   const text = `${path} already has an item with the id ${JSON.stringify(id)}; the queue's get(id) shows its state`
   return new QuorateError('ERR_QUORATE_ITEM_EXISTS', text, { path, id })
 }
-
-/** A put with `ifExists: 'replace'` could not enable its feature. The queue is unchanged. */
-export function replaceUnsupportedError(feature: string): QuorateError {
-  const text = `cannot put with ifExists: 'replace' until every peer supports it; upgrade the peers of releases before 0.4.0, and start any missing voter`
-  return new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, { feature, peers: [] })
-}

@@ -43,14 +43,12 @@ describe('a store that a queue has filled', () => {
     await using store = await start()
     const [a] = store.peers
     await store.fill()
-    assert.equal(a.features.has('reserve'), false)
     const granted = Array.from({ length: 20 }, async (_, i) => {
       const run = lock(a, `customer/${i}`).run(() => i)
       await a.state.set('/rest', a.state.local.get('/rest')?.value as Uint8Array)
       return await run
     })
     assert.deepEqual(await Promise.all(granted), [...Array(20).keys()])
-    assert.equal(a.features.has('reserve'), true)
     await assert.rejects(store.mails.put('more'), isFull)
   })
 

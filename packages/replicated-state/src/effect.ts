@@ -83,10 +83,6 @@ export type StateEffect =
        */
       readonly session?: number
     }
-  /** The store has filled. The host tries to enable the feature `reserve`, and sends `reserve-answered`. */
-  | { readonly type: 'enable-reserve' }
-  /** A `put` waits. The host tries to enable the feature `set-lifetime`, and sends `set-lifetime-answered`. */
-  | { readonly type: 'enable-set-lifetime' }
   /** The cluster's target number of voters is now the requested one. */
   | { readonly type: 'seats-set'; readonly id: number }
   /** Read the local state now, in the same event-loop iteration. */

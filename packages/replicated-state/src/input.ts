@@ -100,10 +100,6 @@ export type StateInput =
       /** Also raises these counters, in the same entry. */
       readonly counters?: Counters | undefined
     }
-  /** Answers `enable-reserve`: this peer has applied the feature, or it cannot be enabled now. */
-  | { readonly type: 'reserve-answered' }
-  /** Answers `enable-set-lifetime`. If any peers lack the feature, the waiting puts are refused. */
-  | { readonly type: 'set-lifetime-answered'; readonly lacking: readonly PeerId[] }
   /** Keeps a session open from now on: after an expiry, a new one is opened automatically. */
   | { readonly type: 'open-session' }
   | { readonly type: 'close-session' }

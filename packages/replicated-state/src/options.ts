@@ -23,8 +23,6 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
    * Derives the limits on operations from the cluster's settings. @default always `defaultLimits`
    */
   readonly limitsOf?: LimitsOf
-  /** Whether the host answers the effects `enable-reserve` and `enable-set-lifetime`. @default false */
-  readonly enablesReserve?: boolean
   /**
    * Whether a leader lets a later run of a peer end this session. If not, that run waits until the
    * session expires. @default always

@@ -15,7 +15,7 @@ import {
 } from '@quorate/kernel'
 import { defaultLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { Environment } from './environment.ts'
-import { type PeerSetup, releases } from './faults/presets.ts'
+import { futureFeatures, type PeerSetup } from './faults/presets.ts'
 import type { ProcessRun } from './process-run.ts'
 import type { Handle } from './world/datagrams.ts'
 import { type DiskKind, SimulatedDisk } from './world/disk.ts'
@@ -345,7 +345,7 @@ export class SimulatedPeer {
   #newRun(process: SimulatedProcess, hasBootstrap: boolean): ProcessRun {
     const { plan, world, list } = this.#simulation
     const bootstrap = list === undefined ? { expect: this.setup.expect ?? plan.expect } : 'auto'
-    const { timing, release } = this.setup
+    const { timing, isEarlier = false } = this.setup
     this.setup = { timing }
     let run: ProcessRun | undefined
     const ports = this.#ports(process)
@@ -359,7 +359,7 @@ export class SimulatedPeer {
         timing,
         // Either preset may start the next automatic cluster, and an observer adopts it too.
         ...(list !== undefined && plan.presets === 'mixed' && { adoptsSettings: true }),
-        ...(release !== undefined && { features: releases[release] }),
+        ...(!isEarlier && { features: futureFeatures }),
         voters: plan.voters,
         algorithm: plan.algorithm,
         priority: this.#options.priority,
@@ -382,7 +382,7 @@ export class SimulatedPeer {
           run = this.#currentRun as ProcessRun
           this.#simulation.began(run)
         }
-        if (release !== undefined && isRefusedOutsider(run, notice)) this.#upgrade(run)
+        if (isEarlier && isRefusedOutsider(run, notice)) this.#upgrade(run)
         else if (hasDiverged(notice)) this.#stop(run, notice.error)
         else this.#simulation.noticed(run, notice)
       },

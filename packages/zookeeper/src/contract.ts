@@ -13,8 +13,6 @@ export interface PeerView {
     readonly election: { readonly role: string; readonly leader?: string | undefined }
     readonly membership: { get: (peer: string) => { readonly status: string } | undefined }
     readonly settings: {
-      readonly features: readonly string[]
-      readonly plannedLimits?: Limits | undefined
       readonly timing: { readonly driftBound: number }
       /** Only for measuring suspensions, where a lower bound is the safer one. */
       readonly minDriftBound: number
@@ -89,23 +87,14 @@ export interface GatewayOptions extends GatewaySettings {
   readonly nextId: () => number
 }
 
-export type GatewayFeature = 'zookeeper' | 'zookeeper-2'
-
-export type PeerCommand =
-  | Extract<
-      StateInput,
-      { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' | 'renew-leases' }
-    >
-  | {
-      readonly type: 'change-settings'
-      readonly id: number
-      readonly change: { readonly feature: GatewayFeature | 'reserve' }
-    }
+export type PeerCommand = Extract<
+  StateInput,
+  { type: 'operate' | 'withdraw' | 'read' | 'withdraw-read' | 'renew-leases' }
+>
 
 export type PeerNotice =
   | Extract<StateEffect, { type: 'result' | 'readable' | 'read-refused' | 'leases-renewed' }>
   | Extract<StateEffect, { type: 'applied' | 'installed' | 'abandoned' | 'lease' }>
-  | { readonly type: 'settings-answer'; readonly id: number; readonly lacking: readonly string[] }
 
 export type SocketInput =
   | ({ readonly type: 'connected'; readonly connection: ConnectionId } & Origin)
@@ -169,12 +158,6 @@ export type SocketEffect =
   /** With the reason `finished`, the written bytes should still be delivered. */
   | { readonly type: 'close'; readonly connection: ConnectionId; readonly reason: CloseReason }
   | { readonly type: 'refused'; readonly ip: string; readonly refusal: Refusal; excess?: Excess }
-  /** These peers lack a feature. Every client needs `zookeeper`, and some writes need `zookeeper-2`. */
-  | {
-      readonly type: 'unsupported'
-      readonly feature: GatewayFeature
-      readonly peers: readonly string[]
-    }
 
 export type GatewayEffect =
   | SocketEffect

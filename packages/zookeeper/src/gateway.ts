@@ -34,8 +34,6 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   #isFlushDue = false
   #sweepAt: Instant | undefined
   #lostMs = 0
-  /** The command that enables the feature, while it is unanswered. */
-  #enabling: number | undefined
 
   constructor(options: GatewayOptions) {
     this.context = new GatewayContext(options)
@@ -98,8 +96,6 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
       case 'installed':
       case 'abandoned':
         return this.#onReplaced()
-      case 'settings-answer':
-        return this.#onSettingsAnswer(input.id, input.lacking)
       case 'tick':
         return this.#sweep()
       case 'flush':
@@ -160,21 +156,6 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   #onReplaced(): void {
     this.context.backlog.clear()
     for (const connection of this.#byLease.values()) connection.close('state-replaced')
-  }
-
-  enableFeature(): void {
-    if (this.#enabling !== undefined) return
-    const id = this.context.options.nextId()
-    this.#enabling = id
-    this.context.command({ type: 'change-settings', id, change: { feature: 'zookeeper' } })
-  }
-
-  #onSettingsAnswer(id: number, lacking: readonly string[]): void {
-    if (id !== this.#enabling) return this.context.onSettingsAnswer(id, lacking)
-    this.#enabling = undefined
-    if (lacking.length > 0)
-      this.context.emit({ type: 'unsupported', feature: 'zookeeper', peers: lacking })
-    else for (const connection of this.#connections.values()) connection.wake()
   }
 
   #sweep(): void {

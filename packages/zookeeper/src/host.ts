@@ -19,7 +19,7 @@ export interface GatewayHostOptions extends Omit<GatewayOptions, 'wall'> {
   readonly fatal: (error: unknown) => void
 }
 
-const answers = new Set(['result', 'readable', 'read-refused', 'leases-renewed', 'settings-answer'])
+const answers = new Set(['result', 'readable', 'read-refused', 'leases-renewed'])
 const changes = new Set(['applied', 'installed', 'abandoned', 'lease'])
 
 export class GatewayHost {

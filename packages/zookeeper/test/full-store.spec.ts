@@ -12,7 +12,6 @@ function fullBench(): Bench {
   client.request(opcodes.create, create('/early', '', modes.ephemeral))
   bench.storeBytes = bench.replica.bytes
   bench.configure()
-  assert.deepEqual(bench.features, ['zookeeper'])
   return bench
 }
 
@@ -27,19 +26,5 @@ describe('ZooKeeper clients of a full store', () => {
     client.request(opcodes.create, create('/lock/data', '', modes.persistent))
     client.request(opcodes.setData, (out) => out.text('/data').text('longer').int(-1))
     assert.ok(client.errors().every((error) => error !== errors.ok))
-    assert.deepEqual(bench.features, ['zookeeper', 'reserve'])
-  })
-
-  it('are refused as before while an old peer is present, and served once it has gone', () => {
-    const bench = fullBench()
-    const client = bench.connect()
-    bench.oldPeers = ['b']
-    client.request(opcodes.create, create('/lock', '', modes.ephemeral))
-    bench.oldPeers = []
-    client.request(opcodes.create, create('/lock', '', modes.ephemeral))
-    assert.deepEqual(
-      client.errors().map((error) => error === errors.ok),
-      [false, true],
-    )
   })
 })

@@ -1,4 +1,3 @@
-/** The writes that need the feature `zookeeper-2` for their size. */
 import assert from 'node:assert/strict'
 import { defaultLimits } from '@quorate/replicated-state'
 import { errors, JuteReader, opcodes } from '../src/index.ts'
@@ -32,55 +31,9 @@ describe("ZooKeeper's sizes", () => {
     assert.deepEqual(client.errors(), [errors.ok, errors.badArguments])
   })
 
-  it('include a multi of 32,768 steps, and only one above 4,096 enables the feature', () => {
-    const bench = new Bench()
-    const client = bench.connect()
-    client.request(opcodes.multi, checks(4_096))
-    assert.deepEqual(bench.features, ['zookeeper'])
+  it('include a multi of 32,768 steps', () => {
+    const client = new Bench().connect()
     for (const count of [32_768, 32_769]) client.request(opcodes.multi, checks(count))
-    assert.deepEqual(client.errors(), [errors.ok, errors.ok, errors.badArguments])
-    assert.deepEqual(bench.features, ['zookeeper', 'zookeeper-2'])
-  })
-
-  it('are refused beside an old peer, with a warning that names it', () => {
-    const bench = new Bench()
-    const client = bench.connect()
-    bench.oldPeers = ['b']
-    client.request(opcodes.setData, setRoot)
-    client.request(opcodes.multi, checks(4_097))
-    client.request(opcodes.create, create('/a'))
-    assert.deepEqual(client.errors(), [errors.badArguments, errors.badArguments, errors.ok])
-    assert.deepEqual(bench.warnings, ['zookeeper-2: b', 'zookeeper-2: b'])
-  })
-
-  it('enable the feature for a long or deep path only if higher limits are planned', () => {
-    const enables = (path: string, isPlanned: boolean) => {
-      const bench = new Bench()
-      if (isPlanned) bench.plannedLimits = { ...defaultLimits, pathBytes: 16_000 }
-      bench.connect().request(opcodes.create, create(path))
-      return bench.features.includes('zookeeper-2')
-    }
-    for (const path of ['/d'.repeat(33), `/${'x'.repeat(1_024)}`]) {
-      assert.deepEqual([enables(path, true), enables(path, false)], [true, false])
-    }
-    for (const path of ['/short', '/bad//path', '/d'.repeat(129)]) assert.ok(!enables(path, true))
-  })
-
-  it('enable the feature before the writes in flight can fill the store', () => {
-    const bench = new Bench({ maxConnections: 100 })
-    bench.plannedLimits = { ...defaultLimits, storeBytes: 2 * defaultLimits.storeBytes }
-    const clients = Array.from({ length: 20 }, () => bench.connect())
-    bench.oldPeers = ['b']
-    bench.hasQuorum = false
-    const creates: Writing = (out) => {
-      for (let i = 0; i < 4_000; i++) create('/no/a')(out.int(opcodes.create).bool(false).int(-1))
-      out.int(-1).bool(true).int(-1)
-    }
-    for (const client of [...clients, ...clients, ...clients])
-      client.request(opcodes.multi, creates)
-    bench.hasQuorum = true
-    bench.pass(50)
-    assert.ok(bench.warnings.includes('zookeeper-2: b'))
-    assert.equal(clients.flatMap((client) => client.errors()).length, 60)
+    assert.deepEqual(client.errors(), [errors.ok, errors.badArguments])
   })
 })

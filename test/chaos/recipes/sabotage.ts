@@ -19,7 +19,15 @@ const changes: Readonly<Record<Recipe, (state: State) => object>> = {
   semaphore: withoutEarlierContenders,
   'double-barrier': () => ({}),
   queue: (state) => racing(state, (path) => path.includes('/taken/') && !path.includes('/by-')),
-  counter: (state) => ({ ...racing(state), tryAdd: undefined }),
+  counter: (state) => ({
+    tryAdd: async (path: string, delta: bigint, { signal }: { signal?: AbortSignal }) => {
+      const key = await state.get(path, { signal })
+      const sum = BigInt(Buffer.from(key?.value ?? []).toString()) + delta
+      await delay(raceMs)
+      const { revision } = await state.set(path, Buffer.from(`${sum}`), { signal })
+      return { sum, revision }
+    },
+  }),
   config: (state) => racing(state),
   barrier: (state) => ({
     local: overlaid(state.local, { get: (path: string) => state.local.get(path) ?? { path } }),

@@ -71,8 +71,7 @@ describe("an 'auto' replica with other timing and limits", function () {
   }
 
   it("joins a cluster that was started with 'datacenter', and takes over its safety period", async () => {
-    const first = await start({ logger, timing: 'datacenter', worker: mayBeWorker })
-    assert.deepEqual(first.inspect().features, ['safety-period', 'auto'])
+    await start({ logger, timing: 'datacenter', worker: mayBeWorker })
     const second = await start({ logger })
     const { sessionTimeoutMs, safetyPeriodMs } = second.inspect().settings.timing
     assert.deepEqual([sessionTimeoutMs, safetyPeriodMs], [1_000, 5_000])

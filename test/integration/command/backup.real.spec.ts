@@ -165,7 +165,6 @@ describe('quorate backup and restore', function () {
     await succeed(old, 'backup', file)
     await succeed(next, 'restore', file)
     const item = await target.take()
-    assert.equal(next.features.has('queue-replace'), true)
     assert.deepEqual([item.value, item.attempt], ['second', 1])
     await item.done()
     assert.deepEqual(next.state.local.children('/recipes/queues/jobs').names, [])

@@ -1,7 +1,6 @@
 /** Configuration and counters of `@quorate/recipes` on a test cluster. */
 import assert from 'node:assert/strict'
 import { type Config, config, counter, type StandardSchema } from '@quorate/recipes'
-import { overlaid, withState } from '@quorate/test-support/overridden-peer'
 import { bytes, text } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
@@ -278,36 +277,6 @@ describe('a counter', function () {
     assert.equal(await counterOf(2).get(), -6n)
   })
 
-  it('does not overwrite a value that was re-created with the same version', async () => {
-    const [own, other] = peers as [Peer, Peer, Peer]
-    await counterOf(0).add(5n)
-    let isFirst = true
-    const meanwhile = async () => {
-      if (!isFirst) return
-      isFirst = false
-      await other.state.delete(`/recipes/counters/${name}`)
-      await counterOf(1).add(70n)
-    }
-    const late = withState(own, (state) => ({
-      // Only a counter that compares and sets can lose a race.
-      tryAdd: undefined,
-      set: async (...words: Parameters<typeof state.set>) => {
-        await meanwhile()
-        return await state.set(...words)
-      },
-      transaction: () => {
-        const real = state.transaction()
-        const commit = async (options: object) => {
-          await meanwhile()
-          return await real.commit(options)
-        }
-        return overlaid(real, { commit })
-      },
-    }))
-    assert.equal(await counter(late, name).add(1n), 71n)
-    assert.equal(await counterOf(2).get(), 71n)
-  })
-
   it('keeps its TTL whichever peer adds, also after it was deleted', async () => {
     const [peer] = peers as [Peer, Peer, Peer]
     const path = `/recipes/counters/${name}`
@@ -333,7 +302,9 @@ describe('a counter', function () {
     assert.equal(await own.get(), largest)
     assert.equal(await own.add(-largest), 0n)
     assert.equal(await own.add(-largest - 1n), -largest - 1n)
-    await assert.rejects(own.add(-1n), { code: 'ERR_QUORATE_COUNTER_OVERFLOW' })
+    for (const delta of [-1n, 2n ** 70n]) {
+      await assert.rejects(own.add(delta), { code: 'ERR_QUORATE_COUNTER_OVERFLOW' })
+    }
   })
 
   it('leaves a value that is not a number unchanged', async () => {
@@ -344,30 +315,6 @@ describe('a counter', function () {
       await assert.rejects(counterOf(1).get(), { code: 'ERR_QUORATE_NOT_A_COUNTER' })
       assert.equal((await (peers[2] as Peer).state.get(path))?.version, version)
     }
-  })
-
-  it('gives up without adding if it always loses the race', async () => {
-    const path = `/recipes/counters/${name}`
-    let writes = 0
-    const slow = withState(peers[0] as Peer, (state) => ({
-      // Only a counter that compares and sets can lose a race.
-      tryAdd: undefined,
-      transaction: () => {
-        const real = state.transaction()
-        const commit = async (options: object) => {
-          writes++
-          await state.set(path, bytes('7'))
-          return await real.commit(options)
-        }
-        return overlaid(real, { commit })
-      },
-    }))
-    const contended = counter(slow, name)
-    await assert.rejects(contended.add(1n), {
-      code: 'ERR_QUORATE_CONTENDED',
-      data: { path, attempts: 1_000 },
-    })
-    assert.deepEqual([writes, await counterOf(1).get()], [1_000, 7n])
   })
 
   it('rejects invalid arguments with the rule', async () => {

@@ -50,13 +50,12 @@ describe('a peer on a directory with a journal', function () {
       unpackDirectory(format, directory)
       child = await PeerProcess.start(options)
       await child.ask('ready')
-      const { features } = await child.ask<{ features: string[] }>('inspect')
       for (let i = 0; i < 20; i++) await child.ask('state.set', `/new-${i}`, bytes(`${i}`))
       await child.kill()
 
       await using peer = await createPeer({ ...options, storage: { directory } })
       await peer.ready()
-      assert.deepEqual([peer.id, peer.inspect().features], [child.id, features])
+      assert.equal(peer.id, child.id)
       assert.equal(text((await peer.state.get(path))?.value), value)
       for (let i = 0; i < 20; i++) {
         assert.equal(text((await peer.state.get(`/new-${i}`))?.value), `${i}`)

@@ -24,7 +24,6 @@ const leaseTimeoutMs = 600_000
 /** The refusals which mean that another application was first. */
 const lostRaces: readonly LeaseRefusal[] = ['node-exists', 'bad-version']
 
-/** A node with a record needs the feature `zookeeper-2`. */
 export async function createAncestors(writer: Writer, nodes: readonly SavedKey[]): Promise<void> {
   for (const node of nodes.toSorted((a, b) => a.path.length - b.path.length)) {
     const { path, record, version } = node
@@ -87,8 +86,6 @@ async function writeStrictly({ peer, ask }: Writer, steps: readonly StrictStep[]
     (await ask(({ signal }) => accessTo(peer).restore({ type: 'lease', action }, signal))).lease
   const failed = (why: string | undefined) =>
     new Failure(exitCodes.failed, `the cluster refused to write ${path} (${why})`)
-  // A peer that supports `zookeeper-2` supports this too.
-  await ask((options) => peer.features.enable('zookeeper', options))
   const wallMs = realTime.dateNow()
   const secret = randomUUID()
   const opened = await perform({ type: 'open', secret, timeoutMs: leaseTimeoutMs, wallMs })

@@ -17,12 +17,6 @@ export function lossOfKeysOnly({ keys, parents }: Contents): string | undefined 
   return hasLaterVersions(keys) ? 'key versions start again' : undefined
 }
 
-export function hasLaterVersions(keys: readonly SavedKey[]): boolean {
+function hasLaterVersions(keys: readonly SavedKey[]): boolean {
   return keys.some(({ version = 1 }) => version > 1)
-}
-
-/** A node that does not allow everything to every client. */
-export function protectedNodeOf({ keys, parents = [] }: Contents): SavedKey | undefined {
-  const isProtected = ({ record }: SavedKey) => record !== undefined && record.acl.length > 0
-  return keys.find(isProtected) ?? parents.find(isProtected)
 }

@@ -19,7 +19,7 @@ import { createAncestors, raiseAncestorCounters } from './ancestors.ts'
 import { asWholeNode } from './batches.ts'
 import type { Contents } from './contents.ts'
 import type { Header } from './format.ts'
-import { hasLaterVersions, lossOfKeysOnly, oldBackupWarning, protectedNodeOf } from './losses.ts'
+import { lossOfKeysOnly, oldBackupWarning } from './losses.ts'
 import { markerValue, restoreMarker, restoreOwner } from './markers.ts'
 import { isPause, neededBytes, planRestore, refusal, replacementOf, type Target } from './plan.ts'
 import { safeCounters } from './safe-counters.ts'
@@ -40,7 +40,7 @@ export interface Restoring extends Writer {
   /** An import has no header. */
   readonly backup: Contents & { readonly header?: Header; readonly sha256: string }
   readonly mayReplace: boolean
-  /** Whether to write only keys and values, which enables no feature for whole nodes. */
+  /** Whether to write only keys and values, instead of whole nodes. */
   readonly isKeysOnly: boolean
   /** A fencing token that all later ones must exceed. */
   readonly aboveToken: bigint | undefined
@@ -66,7 +66,7 @@ const maxSessions = 3
 
 /** Returns a warning if the cluster has not got everything that its clients could see before. */
 export async function restore(restoring: Restoring): Promise<string | undefined> {
-  await requireFit(restoring, restoring.isKeysOnly ? 'keys' : 'nodes')
+  await requireFit(restoring)
   let hasWritten = false
   for (let sessions = 1; ; sessions++) {
     let session: AbortSignal | undefined
@@ -131,86 +131,46 @@ function unfinished(error: unknown): Failure {
   return new Failure(exitCode || exitCodes.failed, text)
 }
 
-/** The value that replaces a queue's active item. A consumer of an earlier release would delete it. */
-const successorPath = /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/taken\/[^/]+\/at-\d{16}$/
-
-async function protectSuccessors(restoring: Restoring): Promise<void> {
-  const { peer, backup, isKeysOnly, ask, signal } = restoring
-  if (isKeysOnly) return
-  const successors = filtered(backup.keys, ({ path }) => successorPath.test(path))
-  const path = (await inTurns(successors, signal))[0]?.path
-  if (path === undefined) return
-  if (await ask((options) => peer.features.enable('queue-replace', options))) return
-  throw refusal(
-    `${path} was put with ifExists: 'replace', which a peer of an earlier release could lose; upgrade every peer, or pass --keys-only to accept that`,
-  )
-}
-
 function isOld({ header }: Restoring['backup']): boolean {
   return header !== undefined && header.hasVersions !== true
 }
 
-/** Checks the restore against the cluster's keys, and then enables the feature if it is needed. */
+/** Checks the restore against the cluster's keys, and chooses the method. */
 async function prepare(restoring: Restoring, found: Found): Promise<Plan> {
-  const { peer, backup, mayReplace, ask } = restoring
-  const { view, enable } = accessTo(peer)
+  const { peer, backup, mayReplace, signal } = restoring
+  const { view } = accessTo(peer)
   const targetFor = (method: Method) => ({
     ...found,
     mayReplace,
-    maxStoreBytes: limitsFor(restoring, method).storeBytes,
+    maxStoreBytes: view.settings.limits.storeBytes,
     hasRecords:
       view.state.replica.records.areKept ||
       method === 'counters' ||
       (method === 'nodes' && backup.parents !== undefined),
   })
-  const keysOnly = async (reason?: string): Promise<Plan> => {
-    await requireFit(restoring, 'keys')
-    const obsolete = await inTurns(planRestore(backup, targetFor('keys')), restoring.signal)
-    await protectSuccessors(restoring)
-    return { method: 'keys', obsolete, reason }
+  const planFor = async (method: Method, reason?: string): Promise<Plan> => {
+    const obsolete = await inTurns(planRestore(backup, targetFor(method)), signal)
+    return { method, obsolete, reason }
   }
-  if (restoring.isKeysOnly) return keysOnly('--keys-only was given')
-  const method = isOld(backup) ? 'counters' : 'nodes'
-  const isEnabled = peer.features.has('zookeeper-2')
-  const isPlain =
-    method === 'nodes' && backup.parents === undefined && !hasLaterVersions(backup.keys)
-  const target = targetFor(method)
-  // Enabling the feature shuts out earlier releases, so a backup that does not need it avoids it.
-  const isAvoidable = isPlain && !isEnabled && (await fits(restoring, targetFor('keys')))
-  if (isAvoidable && (await findLimitProblem(restoring, 'keys')) === undefined) return keysOnly()
-  if (method === 'counters' && !(await fits(restoring, target))) {
-    return keysOnly('the store has no space for the counters; raise storeBytes and restore again')
-  }
-  const obsolete = await inTurns(planRestore(backup, target), restoring.signal)
-  await protectSuccessors(restoring)
-  const lacking = isEnabled ? [] : await ask(({ signal }) => enable(signal))
-  if (lacking.length === 0) return { method, obsolete }
-  const problem = `these peers run an earlier release: ${lacking.join(', ')}`
-  if (backup.header === undefined) throw refusal(`${problem}; upgrade them first`)
-  const exposed = protectedNodeOf(backup)?.path
-  if (exposed === undefined) return keysOnly(`${problem}; upgrade them and restore again`)
-  throw refusal(
-    `the ACL of ${exposed} cannot be restored while ${problem}; upgrade them, or pass --keys-only to open all nodes to every client`,
-  )
+  if (restoring.isKeysOnly) return planFor('keys', '--keys-only was given')
+  if (!isOld(backup)) return planFor('nodes')
+  const target = targetFor('counters')
+  const fits = (await inTurns(neededBytes(backup, target), signal)) <= target.maxStoreBytes
+  if (fits) return planFor('counters')
+  const reason = 'the store has no space for the counters; raise storeBytes and restore again'
+  return planFor('keys', reason)
 }
 
-async function fits({ backup, signal }: Restoring, target: Target): Promise<boolean> {
-  return (await inTurns(neededBytes(backup, target), signal)) <= target.maxStoreBytes
-}
-
-/** Enabling the feature may raise the limits. */
-function limitsFor({ peer }: Restoring, method: Method): Limits {
-  const { limits, plannedLimits = limits } = accessTo(peer).view.settings
-  return method === 'keys' ? limits : plannedLimits
-}
-
-async function requireFit(restoring: Restoring, method: Method): Promise<void> {
-  const problem = await findLimitProblem(restoring, method)
+async function requireFit(restoring: Restoring): Promise<void> {
+  const { backup, signal } = restoring
+  const problem = await inTurns(limitProblem(backup, await limitsOf(restoring)), signal)
   if (problem !== undefined) throw refusal(`${problem}; see \`quorate reconfigure --limits\``)
 }
 
-function findLimitProblem(restoring: Restoring, method: Method): Promise<string | undefined> {
-  return inTurns(limitProblem(restoring.backup, limitsFor(restoring, method)), restoring.signal)
+/** The limits under which the nodes will be written. The baseline features may raise them. */
+export async function limitsOf({ peer, ask }: Pick<Writer, 'peer' | 'ask'>): Promise<Limits> {
+  await ask((options) => peer.features.enable('zookeeper-2', options))
+  return accessTo(peer).view.settings.limits
 }
 
 function* limitProblem(

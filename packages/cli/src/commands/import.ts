@@ -4,8 +4,8 @@ import { defaultLimits, maxLongPathBytes } from '@quorate/replicated-state'
 import { type Command, Option } from 'commander'
 import { parseSubtree } from '../arguments.ts'
 import { restoreNodes, savedNodeAt } from '../backup/nodes.ts'
+import { limitsOf } from '../backup/restore.ts'
 import { isWithin } from '../backup/scope.ts'
-import { accessTo } from '../backup/writing.ts'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure, failureOf } from '../failure.ts'
 import { examples } from '../help.ts'
@@ -146,8 +146,7 @@ async function write(
   const { subtree } = receipt
   const peer = await context.connect()
   const ask = patientAsk(context, peer)
-  const { limits, plannedLimits = limits } = accessTo(peer).view.settings
-  options.warn(source.requests?.warnings(plannedLimits))
+  options.warn(source.requests?.warnings(await limitsOf({ peer, ask })))
   await restoreNodes({
     peer,
     nodes,

@@ -6,7 +6,6 @@
  * that enables the feature, before it can apply anything differently.
  */
 import { type Instant, isDue, type PeerId, type VoterHint } from '@quorate/kernel'
-import type { Feature } from '@quorate/replicated-state'
 import type { VoterHints } from '../connections/voter-hints.ts'
 import { featureBits } from '../members/feature-support.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -29,13 +28,13 @@ export class AbsentVoters {
   }
 
   /** Whether `peer` is not a member, and supported the feature in its last known run. */
-  supports(peer: PeerId, feature: Feature): boolean {
+  supports(peer: PeerId, feature: string, list?: readonly string[]): boolean {
     const { membership, state } = this.#parts
     if (membership.get(peer) !== undefined) return false
     const { boot = 0, featureBits: bits = 0 } = this.#latest(peer, []) ?? {}
     // A session of a later run shows a restart, possibly with another release.
     const isLatest = boot >= (state.sessions.of(peer)?.id.boot.counter ?? 0)
-    return isLatest && (bits & featureBits([feature])) !== 0
+    return isLatest && (bits & featureBits([feature], list)) !== 0
   }
 
   ask(now: Instant): void {

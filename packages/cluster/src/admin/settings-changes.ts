@@ -12,6 +12,7 @@ import {
   safetyPeriodOf,
 } from '@quorate/kernel'
 import {
+  baselineFeatures,
   epochOf,
   type Feature,
   hasReached,
@@ -30,7 +31,6 @@ import type { ClusterParts } from '../routing/parts.ts'
 import {
   changeSettings,
   decodeSettings,
-  featuresOfChange,
   type SettingsChange,
   votersHaveDisks,
   withoutFormerTimeout,
@@ -39,9 +39,6 @@ import type { SetSettings } from '../wire/generated/admin.js'
 import { AbsentVoters } from './absent-voters.ts'
 
 type Applied = NonNullable<ReplicatedState['appliedConfiguration']>
-
-/** The id of a command, or a feature that this peer's state machine has asked for. */
-type RequestId = number | 'reserve' | 'set-lifetime'
 
 const heartbeatsPerRetry = 4
 
@@ -52,7 +49,7 @@ const absentVoterPeriods = 0.5
 
 export class SettingsChanges implements Component {
   readonly #parts: ClusterParts
-  readonly #requests = new RepeatedRequests<RequestId, SettingsChange>()
+  readonly #requests = new RepeatedRequests<number, SettingsChange>()
   /** The index of the applied configuration on which the requests were last based. */
   #askedAbove = 0
   /** At a leader: when the grants under the former session timeout of these settings have ended. */
@@ -60,9 +57,11 @@ export class SettingsChanges implements Component {
   /** Since when only peers of unknown release have kept a feature from being enabled. */
   readonly #unknownSince = new Map<Feature, Instant>()
   readonly #absentVoters: AbsentVoters
+  readonly #features: readonly string[] | undefined
 
-  constructor(parts: ClusterParts, hints: VoterHints) {
+  constructor(parts: ClusterParts, hints: VoterHints, features?: readonly string[]) {
     this.#parts = parts
+    this.#features = features
     this.#absentVoters = new AbsentVoters(parts, hints)
   }
 
@@ -72,23 +71,7 @@ export class SettingsChanges implements Component {
   }
 
   onState({ type }: StateEffect): void {
-    if (type === 'enable-reserve') this.#requests.add('reserve', { feature: 'reserve' })
-    else if (type === 'enable-set-lifetime') {
-      this.#requests.add('set-lifetime', { feature: 'set-lifetime' })
-    } else if (type === 'abandoned') {
-      // The next cluster may need neither feature.
-      this.#answer('reserve', [])
-      this.#answer('set-lifetime', [])
-      this.#unknownSince.clear()
-    }
-  }
-
-  #answer(id: RequestId, lacking: readonly PeerId[]): void {
-    const { context } = this.#parts
-    this.#requests.delete(id)
-    if (id === 'reserve') context.to('state', { type: 'reserve-answered' })
-    else if (id === 'set-lifetime') context.to('state', { type: 'set-lifetime-answered', lacking })
-    else context.push({ type: 'settings-answer', id, lacking })
+    if (type === 'abandoned') this.#unknownSince.clear()
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
@@ -121,21 +104,21 @@ export class SettingsChanges implements Component {
       for (const [id, change] of due) this.#advance(id, change, applied, now)
   }
 
-  #advance(id: RequestId, change: SettingsChange, applied: Applied, now: Instant): void {
-    const { id: self, state, election, connections } = this.#parts
+  #advance(id: number, change: SettingsChange, applied: Applied, now: Instant): void {
+    const { id: self, state, election, connections, context } = this.#parts
     const { settings: before, foundingId: cluster } = applied.configuration
     const settings = changeSettings(before, change) as Uint8Array<ArrayBuffer>
-    const enabled = decodeSettings(before)?.features ?? []
-    const needed = featuresOfChange(change).filter((feature) => !enabled.includes(feature))
-    const lacking = [...new Set(needed.flatMap((feature) => this.#peersLacking(feature)))]
-    const [first] = needed
-    if (first !== undefined && this.#awaitsUnknown(first, lacking, before, now)) return
+    const { feature } = change
+    const needsCheck = feature !== undefined && needsSupport(feature, before)
+    const lacking = needsCheck ? this.#peersLacking(feature) : []
+    if (needsCheck && this.#awaitsUnknown(feature, lacking, before, now)) return
     const { counters } = change
     const { revision, sequence } = state.tree
     const reached = { epoch: epochOf(applied.configuration), revision, sequence }
     const isRaised = counters === undefined || hasReached(reached, counters)
     if (lacking.length > 0 || (equals(settings, before) && isRaised)) {
-      return this.#answer(id, lacking)
+      this.#requests.delete(id)
+      return context.push({ type: 'settings-answer', id, lacking })
     }
     const setSettings = { settings, above: applied.index, cluster, ...(counters && { counters }) }
     if (election.leader === self) this.#onRequest(setSettings)
@@ -145,13 +128,13 @@ export class SettingsChanges implements Component {
 
   #peersLacking(feature: Feature): PeerId[] {
     const { membership, state } = this.#parts
-    const peers = peersLacking(feature, membership, state)
-    return peers.filter((peer) => !this.#absentVoters.supports(peer, feature))
+    const peers = peersLacking(feature, membership, state, this.#features)
+    return peers.filter((peer) => !this.#absentVoters.supports(peer, feature, this.#features))
   }
 
   /**
    * A process may need a feature as soon as its session opens, when the log may name peers that gossip
-   * has not brought yet. The wait is bounded and not repeated, because it holds up later writes.
+   * has not brought yet. The wait is bounded and not repeated, because calls wait for the answer.
    */
   #awaitsUnknown(
     feature: Feature,
@@ -193,4 +176,10 @@ export class SettingsChanges implements Component {
     const next = withoutFormerTimeout(settings)
     context.to('state', { type: 'set-settings', settings: next, above: index })
   }
+}
+
+/** Whether the feature is not enabled yet, and some peer could lack it. */
+function needsSupport(feature: Feature, settings: Uint8Array): boolean {
+  const isUniversal = feature === 'reconfigure' || baselineFeatures.includes(feature)
+  return !isUniversal && decodeSettings(settings)?.features.includes(feature) !== true
 }

@@ -13,13 +13,7 @@ import type {
   VoterHint,
 } from '@quorate/kernel'
 import type { MembershipEffect, MembershipInput } from '@quorate/membership'
-import type {
-  Compaction,
-  Feature,
-  Limits,
-  StateEffect,
-  StateInput,
-} from '@quorate/replicated-state'
+import type { Compaction, Limits, StateEffect, StateInput } from '@quorate/replicated-state'
 import type { LimitsPlan } from '../settings/settings.ts'
 import type { ReplacedNotice } from '../wire/replica-status.ts'
 import type { AdminCommand, AdminNotice } from './admin.ts'
@@ -57,7 +51,7 @@ export interface ClusterOptions {
   readonly voters?: number | undefined
   /** The limits on operations. Must be the same on all peers. @default `defaultLimits` */
   readonly limits?: Limits | undefined
-  /** Higher limits for a cluster that this peer bootstraps, from the feature `zookeeper-2` on. */
+  /** Higher limits for a cluster that this peer bootstraps. */
   readonly limitsPlan?: LimitsPlan | undefined
   /** False for an observer, which never votes and adopts the cluster's settings. @default true */
   readonly voter?: boolean | undefined
@@ -66,8 +60,8 @@ export interface ClusterOptions {
    * @default false
    */
   readonly adoptsSettings?: boolean | undefined
-  /** The features that this peer supports. @default all */
-  readonly features?: readonly Feature[] | undefined
+  /** The list of features of this peer's release. The simulator appends one. @default `features` */
+  readonly features?: readonly string[] | undefined
   /** How much of the applied log is kept for peers that lag. @default 8,192 entries or 16 MiB */
   readonly compaction?: Compaction | undefined
 }

@@ -51,10 +51,6 @@ export function routeState(
     case 'log-lost':
       // `StallWatch` words the warning.
       return
-    case 'enable-reserve':
-    case 'enable-set-lifetime':
-      // `SettingsChanges` acts on it.
-      return
     default:
       return unreachable(effect)
   }

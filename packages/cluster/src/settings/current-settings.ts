@@ -10,7 +10,7 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { Configuration, Feature, Limits } from '@quorate/replicated-state'
+import type { Configuration, Limits } from '@quorate/replicated-state'
 import { isGone } from '../members/is-gone.ts'
 import { decodeTags } from '../wire/tags.ts'
 import {
@@ -24,8 +24,6 @@ import {
 export interface SettingsView {
   readonly timing: Timing
   readonly limits: Limits
-  /** The limits that enabling the feature `zookeeper-2` would bring, if they differ. */
-  readonly plannedLimits?: Limits
   /** The features that are enabled as of the last applied entry. */
   readonly features: readonly string[]
   /** The longest session timeout under which a grant may still be running. */
@@ -40,7 +38,7 @@ export interface CurrentSettingsOptions {
   readonly own: Uint8Array
   readonly timing: Timing
   readonly limits: Limits
-  readonly supported: readonly Feature[]
+  readonly supported: readonly string[]
   readonly alwaysAdopts: boolean
   readonly isObserver: boolean
 }
@@ -111,15 +109,14 @@ export class CurrentSettings {
     this.#undecidedUntil = undefined
     this.isRestored = false
     if (verdict.type === 'refused') return verdict
-    const { timing, limits, plannedLimits, maxSessionTimeoutMs } = verdict.agreed
+    const { timing, limits, maxSessionTimeoutMs } = verdict.agreed
     const minDriftBound = Math.min(this.#view.minDriftBound, timing.driftBound)
     const names = Object.keys({ ...this.timing, ...timing }) as (keyof Timing)[]
     const isRetimed = names.some((name) => timing[name] !== this.timing[name])
     if (timing.safetyPeriodMs === undefined) Reflect.deleteProperty(this.timing, 'safetyPeriodMs')
     Object.assign(this.timing, timing)
     const { features } = this.#view
-    const planned = plannedLimits && { plannedLimits }
-    this.#view = { timing, limits, ...planned, features, maxSessionTimeoutMs, minDriftBound }
+    this.#view = { timing, limits, features, maxSessionTimeoutMs, minDriftBound }
     return { ...verdict, isRetimed }
   }
 
@@ -127,7 +124,7 @@ export class CurrentSettings {
     const { id, own, supported, alwaysAdopts, isObserver } = this.#options
     const { settings, voters, foundingId } = configuration
     const agreed = decodeSettings(settings)
-    const unknown = agreed?.features.find((name) => !supported.includes(name as Feature))
+    const unknown = agreed?.features.find((name) => !supported.includes(name))
     if (unknown !== undefined) {
       return refusal(`the cluster has enabled the feature ${unknown}; upgrade quorate on this peer`)
     }

@@ -18,6 +18,7 @@ import {
   type Timing,
 } from '@quorate/kernel'
 import {
+  baselineFeatures,
   type Counters,
   defaultLimits,
   type Feature,
@@ -62,16 +63,13 @@ export function encodeSettings(settings: BootstrapSettings): Uint8Array {
     algorithm,
     voters,
     store: isDurable ? 'disk' : 'memory',
-    features: featuresOfTiming(timing),
+    // Initial voters compare these bytes, also during an upgrade, so the baseline cannot be here.
+    features: timing.safetyPeriodMs === undefined ? [] : ['safety-period'],
   })
 }
 
 function storedTiming(timing: Timing) {
   return { ...timing, safetyPeriodMs: timing.safetyPeriodMs ?? 0 }
-}
-
-function featuresOfTiming(timing: Timing | undefined): Feature[] {
-  return timing?.safetyPeriodMs === undefined ? [] : ['safety-period']
 }
 
 /** The cluster's limits on operations, capped at what any peer can handle. */
@@ -81,7 +79,9 @@ export function limitsOf(settings: Uint8Array): StoreLimits {
   return {
     ...currentLimitsOf(agreed),
     ...(agreed.features.includes('reserve') && { hasReserve: true }),
-    ...(agreed.features.includes('set-lifetime') && { hasSetLifetime: true }),
+    ...(baselineFeatures.some((name) => !agreed.features.includes(name)) && {
+      isProvisional: true,
+    }),
   }
 }
 
@@ -126,7 +126,7 @@ export function withFirstEpoch(settings: Uint8Array, firstEpoch: number): Uint8A
   return write({ ...readStored(settings), firstEpoch })
 }
 
-/** Higher limits for a new cluster. Earlier releases can join it until they take effect. */
+/** Higher limits for a new cluster. They take effect with the baseline features. */
 export type LimitsPlan = Partial<Pick<Limits, 'pathBytes' | 'storeBytes'>>
 
 /** Adds the plan, unless the cluster has one or was reconfigured. */
@@ -142,8 +142,6 @@ export function withPlan(bytes: Uint8Array, plan: LimitsPlan): Uint8Array {
 export interface AgreedSettings {
   readonly timing: Timing
   readonly limits: Limits
-  /** Set while the feature `zookeeper-2` would change the limits. */
-  readonly plannedLimits?: Limits
   readonly algorithm: Algorithm
   readonly features: readonly string[]
   /** The longest session timeout under which a grant may still be running. */
@@ -161,13 +159,9 @@ export function decodeSettings(bytes: Uint8Array): AgreedSettings | undefined {
   const names = Object.keys(lanTiming) as (keyof Timing)[]
   if (wire.safetyPeriodMs > 0) names.push('safetyPeriodMs')
   const timing = { ...lanTiming, ...Object.fromEntries(names.map((name) => [name, wire[name]])) }
-  const [limits, plannedLimits] = [currentLimitsOf(wire), plannedLimitsOf(wire)]
-  const isPlanned =
-    plannedLimits.pathBytes !== limits.pathBytes || plannedLimits.storeBytes !== limits.storeBytes
   const settings: AgreedSettings = {
     timing,
-    limits,
-    ...(isPlanned && { plannedLimits }),
+    limits: currentLimitsOf(wire),
     algorithm: wire.algorithm === 'ring' ? 'ring' : 'bully',
     features: wire.features,
     maxSessionTimeoutMs: Math.max(wire.sessionTimeoutMs, wire.formerSessionTimeoutMs),
@@ -176,22 +170,17 @@ export function decodeSettings(bytes: Uint8Array): AgreedSettings | undefined {
   return settings
 }
 
-/** A change of the cluster's settings. Every change needs a feature, and enables it. */
+/** A change of the cluster's settings. Every change also enables the baseline features. */
 export interface SettingsChange {
-  readonly feature: Feature
+  readonly feature?: Feature | undefined
   readonly timing?: Timing | undefined
   readonly limits?: Limits | undefined
-  /** Raises the cluster's counters to at least these. It needs the feature `advance`. */
+  /** Raises the cluster's counters to at least these. */
   readonly counters?: Counters | undefined
 }
 
-/** The features that a change enables. */
-export function featuresOfChange({ feature, timing }: SettingsChange): Feature[] {
-  return [feature, ...featuresOfTiming(timing)]
-}
-
 /** Applies a change. Applying it a second time changes nothing. */
-export function changeSettings(bytes: Uint8Array, change: SettingsChange): Uint8Array {
+export function changeSettings(bytes: Uint8Array, change: SettingsChange = {}): Uint8Array {
   const before = readStored(bytes)
   const after = { ...before, ...(change.timing && storedTiming(change.timing)), ...change.limits }
   // Permits under a longer safety period may still be running, like grants under a longer timeout.
@@ -201,7 +190,13 @@ export function changeSettings(bytes: Uint8Array, change: SettingsChange): Uint8
   return write({
     ...after,
     ...changedSizes(before, currentLimitsOf(before), change.limits),
-    features: [...new Set([...before.features, ...featuresOfChange(change)])],
+    features: [
+      ...new Set([
+        ...before.features,
+        ...baselineFeatures,
+        ...(change.feature ? [change.feature] : []),
+      ]),
+    ],
     formerSessionTimeoutMs: longestMs > after.sessionTimeoutMs ? longestMs : 0,
   })
 }
@@ -321,8 +316,8 @@ function readStored(bytes: Uint8Array): WireSettings {
 }
 
 /**
- * Version 0.1.0 knows no features, but it stops if the algorithm differs from its own. Its
- * error then reads "algorithm is bully here and", this text, and "in the cluster".
+ * Appends a notice to the algorithm, which `read` drops. Peers compare settings byte by byte, also
+ * during an upgrade, so its text must stay.
  */
 function write(
   settings: Partial<WireSettings> & Pick<WireSettings, 'algorithm' | 'features'>,

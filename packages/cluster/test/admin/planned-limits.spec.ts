@@ -1,4 +1,4 @@
-/** Limits that wait for the feature `zookeeper-2`. */
+/** Limits that wait for the baseline features. */
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
@@ -13,8 +13,9 @@ import {
 
 const plain = encodeSettings({ timing: lanTiming, algorithm: 'bully', voters: 5, isDurable: true })
 const plan = { pathBytes: 16_000, storeBytes: 640 * 2 ** 20 }
+const withReserve = { ...defaultLimits, hasReserve: true }
 const planned = withPlan(plain, plan)
-const enabled = changeSettings(planned, { feature: 'zookeeper-2' })
+const enabled = changeSettings(planned)
 
 function reconfigured(settings: Uint8Array, limits: object): Uint8Array {
   const wanted = { ...limitsOf(settings), ...limits }
@@ -22,12 +23,11 @@ function reconfigured(settings: Uint8Array, limits: object): Uint8Array {
 }
 
 describe('planned limits', () => {
-  it('take effect with the feature, and need none until then', () => {
-    assert.deepEqual(limitsOf(planned), defaultLimits)
+  it('take effect with the baseline features, as the reserve does', () => {
+    assert.deepEqual(limitsOf(planned), { ...defaultLimits, isProvisional: true })
     assert.deepEqual(decodeSettings(planned)?.features, [])
-    assert.deepEqual(decodeSettings(planned)?.plannedLimits, { ...defaultLimits, ...plan })
-    assert.deepEqual(limitsOf(enabled), { ...defaultLimits, ...plan })
-    assert.deepEqual(limitsOf(changeSettings(plain, { feature: 'zookeeper-2' })), defaultLimits)
+    assert.deepEqual(limitsOf(enabled), { ...withReserve, ...plan })
+    assert.deepEqual(limitsOf(changeSettings(plain)), withReserve)
   })
 
   it('never differ from the options of a plain peer', () => {
@@ -37,12 +37,11 @@ describe('planned limits', () => {
   })
 
   it('survive a change of another limit, and give way to a change of their own', () => {
-    const later = (limits: object) =>
-      limitsOf(changeSettings(reconfigured(planned, limits), { feature: 'zookeeper-2' }))
+    const later = (limits: object) => limitsOf(reconfigured(planned, limits))
     assert.equal(later({ valueBytes: 9 }).storeBytes, plan.storeBytes)
     assert.equal(later({ storeBytes: 9 }).storeBytes, 9)
     const resized = reconfigured(enabled, { storeBytes: defaultLimits.storeBytes })
-    assert.deepEqual(limitsOf(resized), { ...defaultLimits, pathBytes: plan.pathBytes })
+    assert.deepEqual(limitsOf(resized), { ...withReserve, pathBytes: plan.pathBytes })
   })
 
   it('are not added to a cluster that was reconfigured', () => {

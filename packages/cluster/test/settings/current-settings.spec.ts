@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import {
+  baselineFeatures,
   type Configuration,
   defaultLimits,
   type Feature,
@@ -21,10 +22,16 @@ describe('the current settings', () => {
 
   it("show the features of the cluster that replaced this peer's", () => {
     const current = new CurrentSettings({ id: 'a', own, ...given, ...rules })
-    assert.deepEqual(current.view(clusterWith('reconfigure')).features, ['reconfigure'])
+    assert.deepEqual(current.view(clusterWith('reconfigure')).features, [
+      ...baselineFeatures,
+      'reconfigure',
+    ])
     assert.deepEqual(current.view(undefined).features, [])
-    assert.deepEqual(current.view(clusterWith('reconfigure')).features, ['reconfigure'])
-    assert.deepEqual(current.view(clusterWith('advance')).features, ['advance'])
+    assert.deepEqual(current.view(clusterWith('reconfigure')).features, [
+      ...baselineFeatures,
+      'reconfigure',
+    ])
+    assert.deepEqual(current.view(clusterWith('advance')).features, baselineFeatures)
   })
 
   it('stay the same object while nothing changes', () => {

@@ -1,5 +1,4 @@
 import type { Address, PeerId } from '../ids.ts'
-import { storageFormats } from './storage-formats.ts'
 
 /** What a peer must still know after a crash: a few named values, and the log. */
 export type StorageRecord =
@@ -72,5 +71,5 @@ export const voteValue = 'vote'
 
 /** Whether a value stays when the peer sets its data aside. A peer that lost its vote could vote twice. */
 export function outlivesCluster(name: string): boolean {
-  return name === voteValue || storageFormats.some(({ mark }) => mark === name)
+  return name === voteValue
 }

@@ -11,7 +11,8 @@ const refusalMs = 100
 
 /**
  * A feature names log entries that earlier releases do not understand. Once one is enabled, a peer
- * without it can no longer join. Quorate enables each feature when it is first needed.
+ * without it can no longer join. Quorate enables the baseline features at the start, and any other
+ * when it is first needed.
  */
 export class Features {
   readonly #host: Pick<PeerHost, 'cluster' | 'clock'>

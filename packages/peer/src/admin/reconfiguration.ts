@@ -1,6 +1,5 @@
 /** Changes the timing, the limits and the number of voters of a running cluster. */
 import type { SettingsChange, SettingsView } from '@quorate/cluster'
-import { type PeerId, QuorateError } from '@quorate/kernel'
 import { maxLimits, maxLongPathBytes } from '@quorate/replicated-state'
 import { type AbortOptions, checkOptions } from '../arguments/operation-arguments.ts'
 import { requireRule, requireVoterCount } from '../arguments/rules.ts'
@@ -17,14 +16,13 @@ export interface ReconfigurationPorts {
   readonly cluster: Pick<ClusterView, 'settings'>
   readonly requests: Pick<Requests, 'confirm'>
   readonly admin: AdminRequests
-  readonly nameOf: (peer: PeerId) => string
 }
 
 const highest = { ...maxLimits, pathBytes: maxLongPathBytes }
 
 /** Resolves when this peer has applied the change. */
 export async function reconfigure(
-  { cluster, requests, admin, nameOf }: ReconfigurationPorts,
+  { cluster, requests, admin }: ReconfigurationPorts,
   options: ReconfigureOptions,
 ): Promise<void> {
   checkOptions(options, 'timing', 'limits')
@@ -33,15 +31,9 @@ export async function reconfigure(
   requireRule('options', options, isGiven, 'an object with timing, limits or both')
   // Catch up first, because the values that are left out come from this peer's log.
   await requests.confirm(signal)
-  const enact = async (change: SettingsChange) => {
-    // A peer that lacks the change's own feature lacks this later one too.
-    const feature = change.timing?.safetyPeriodMs === undefined ? change.feature : 'safety-period'
-    refuseIfLacking(feature, await admin.changeSettings(change, signal), nameOf)
-  }
-  if ((changeOf(options, cluster.settings).limits?.pathBytes ?? 0) > maxLimits.pathBytes) {
-    await enact({ feature: 'zookeeper-2' })
-  }
-  await enact(changeOf(options, cluster.settings))
+  // The baseline features may raise the limits, so they come first.
+  await admin.changeSettings({}, signal)
+  await admin.changeSettings(changeOf(options, cluster.settings), signal)
 }
 
 /** Resolves when the new target is committed. */
@@ -56,20 +48,6 @@ export async function setVoters(
   // Catch up first, or a stale configuration could be mistaken for the result.
   await requests.read(() => undefined, signal)
   await requests.setVoterCount(voters, signal)
-}
-
-function refuseIfLacking(
-  feature: SettingsChange['feature'],
-  lacking: readonly PeerId[],
-  nameOf: ReconfigurationPorts['nameOf'],
-): void {
-  if (lacking.length === 0) return
-  const names = lacking.map(nameOf).join(', ')
-  const text = `cannot reconfigure until every peer supports it (the feature ${feature}); upgrade, start or replace ${names}`
-  throw new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, {
-    feature,
-    peers: lacking,
-  })
 }
 
 function changeOf(options: ReconfigureOptions, current: SettingsView): SettingsChange {

@@ -65,7 +65,7 @@ export function assemble(
   const catchUp = new FirstCatchUp(requests)
   const administration = assembleAdministration({ host, status, quorumWatch, requests }, settings)
   const { features } = administration
-  const leases = new LeaseClient({ host, requests, session, features })
+  const leases = new LeaseClient({ host, requests, session })
   const { time = realTime, isShared } = settings
   const noteJob = () => risks?.noteJob()
   const jobs = new RunningJobs(announcer.logger, time, (text) => announcer.warn(text), {

@@ -33,9 +33,6 @@ export interface ObserverAccess {
 /** Lets the command read and write whole nodes. */
 export interface NodeAccess {
   readonly view: Pick<ClusterView, 'state' | 'settings'>
-  /** Enables the feature `zookeeper-2`, or returns the names of the peers that lack it. */
-  readonly enable: (signal: AbortSignal) => Promise<readonly string[]>
-  /** The operation's feature must be enabled. */
   readonly restore: (
     operation: Extract<Operation, { type: 'restore' | 'lease' }>,
     signal: AbortSignal,
@@ -68,15 +65,11 @@ export function internalsOf(peer: object): PeerInternals | undefined {
 
 export function registerInternals(
   peer: object,
-  { host, announcer, status, requests, admin, risks }: PeerComponents,
+  { host, announcer, requests, admin, risks }: PeerComponents,
 ): void {
   nodeAccess.set(peer, {
     view: host.cluster,
     restore: (operation, signal) => requests.operate(operation, signal),
-    enable: async (signal) => {
-      const lacking = await admin.changeSettings({ feature: 'zookeeper-2' }, signal)
-      return lacking.map(status.nameOf)
-    },
   })
   replicaAccess.set(peer, accessTo(host.cluster, admin))
   observerAccess.set(peer, {

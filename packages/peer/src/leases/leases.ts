@@ -2,7 +2,6 @@
 import { createHash, randomBytes } from 'node:crypto'
 import { QuorateError } from '@quorate/kernel'
 import {
-  featureOf,
   isLeaseTimeout,
   type KeyOperation,
   type LeaseAction,
@@ -10,13 +9,12 @@ import {
   maxLeaseTimeoutMs,
   minLeaseTimeoutMs,
 } from '@quorate/replicated-state'
-import type { Features } from '../admin/features.ts'
 import { type AbortOptions, checkOptions } from '../arguments/operation-arguments.ts'
 import { requireRule } from '../arguments/rules.ts'
 import { detached } from '../async/async-context.ts'
 import { onAbort } from '../async/on-abort.ts'
 import type { PeerHost } from '../contract/peer-host.ts'
-import { featureUnsupportedError, leaseEndedError, stoppedError } from '../model/errors.ts'
+import { leaseEndedError, stoppedError } from '../model/errors.ts'
 import type { Session } from '../model/session.ts'
 import type { Committed, Requests } from '../operations/requests.ts'
 import { HeldLease, type Lease } from './lease.ts'
@@ -31,7 +29,6 @@ interface LeaseClientOptions {
   readonly host: Pick<PeerHost, 'clock' | 'dispatch' | 'cluster'>
   readonly requests: Requests
   readonly session: Session
-  readonly features: Features
 }
 
 export class LeaseClient {
@@ -97,11 +94,8 @@ export class LeaseClient {
     password: string,
     signal: AbortSignal | undefined,
   ): Promise<Lease> {
-    const { host, requests, features } = this.#parts
+    const { host, requests } = this.#parts
     const operation = { type: 'lease', action } as const
-    const feature = featureOf(operation)
-    if (feature && !(await features.enable(feature, { signal })))
-      throw featureUnsupportedError('use leases')
     const { lease: outcome } = await requests.operate(operation, signal)
     if (outcome?.refusal === 'too-many-leases') {
       const text = `the cluster has ${maxLeases} leases, which is its limit; release some first`

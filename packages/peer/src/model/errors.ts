@@ -147,13 +147,7 @@ function refusalError(
 }
 
 /** The operation was not applied and never will be. State is unchanged, and a retry is safe. */
-export function notAppliedError(
-  reason: NotAppliedReason,
-  lacking?: readonly PeerId[],
-): QuorateError {
-  if (reason === 'unsupported') {
-    return featureUnsupportedError('set a key with ephemeral or ttlMs', lacking, 'set-lifetime')
-  }
+export function notAppliedError(reason: NotAppliedReason): QuorateError {
   if (reason === 'overloaded') return overloadedError('operations')
   const cause = new QuorateError('ERR_QUORATE_SESSION_OVER', notAppliedTexts[reason], { reason })
   return new OperationAbandonedError('not-applied', Promise.resolve('not-applied'), cause)
@@ -192,7 +186,7 @@ const notAppliedTexts = {
   'session-expired': 'the session expired before the operation was applied',
   'session-closed': 'the session was closed before the operation was applied',
   'no-session': 'this peer has closed its session',
-} satisfies Record<Exclude<NotAppliedReason, 'overloaded' | 'unsupported'>, string>
+} satisfies Record<Exclude<NotAppliedReason, 'overloaded'>, string>
 
 /** Only the leader can transfer leadership. Nothing was sent or changed. */
 export function notLeaderError(leader: Leader | undefined): QuorateError {
@@ -250,17 +244,6 @@ const leaseEndedTexts = {
   expired: 'the lease has expired or could not be renewed in time; open a new one',
   moved: 'the lease was taken over by another call of resumeLease',
   released: 'the lease was released',
-}
-
-/** Some peers lack the feature `zookeeper`, so nothing has changed. */
-export function featureUnsupportedError(
-  what: string,
-  peers: readonly PeerId[] = [],
-  feature = 'zookeeper',
-): QuorateError {
-  const which = peers.length === 0 ? 'the peers of earlier releases' : peers.join(', ')
-  const text = `cannot ${what} until every peer supports it; upgrade, start or replace ${which}`
-  return new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, { feature, peers })
 }
 
 /** The peer has stopped, or never started: nothing was sent. */

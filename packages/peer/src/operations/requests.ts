@@ -346,8 +346,7 @@ export class Requests {
     } else if (pending.settle !== undefined) {
       // An operation that was rejected when applied also changed nothing.
       pending.settle('not-applied')
-    } else if ('notApplied' in result)
-      pending.reject(notAppliedError(result.reason, result.lacking))
+    } else if ('notApplied' in result) pending.reject(notAppliedError(result.reason))
     else if (pending.mayBeMissing && result.error.code === 'key-missing')
       pending.resolve({ ok: true, revision: 0, keys: [] })
     else pending.reject(refusalOf(pending.operation, result.error))

@@ -1,5 +1,5 @@
 /** Raises the counters from which fencing tokens and sequential keys are made. */
-import { isClockEpoch, maxCountedEpoch, type PeerId, QuorateError } from '@quorate/kernel'
+import { isClockEpoch, maxCountedEpoch } from '@quorate/kernel'
 import { maxCounters } from '@quorate/replicated-state'
 import type { AdminRequests } from '../admin/admin-requests.ts'
 import { type AbortOptions, checkOptions } from '../arguments/operation-arguments.ts'
@@ -17,7 +17,6 @@ export interface AdvanceOptions extends AbortOptions {
 export interface AdvancePorts {
   readonly state: Pick<State, 'sync' | 'cursor'>
   readonly admin: Pick<AdminRequests, 'changeSettings'>
-  readonly nameOf: (id: PeerId) => string
 }
 
 export async function advance(ports: AdvancePorts, options: AdvanceOptions): Promise<void> {
@@ -35,8 +34,5 @@ export async function advance(ports: AdvancePorts, options: AdvanceOptions): Pro
   const fits = epoch <= maxCountedEpoch || isClockEpoch(ports.state.cursor.epoch)
   const rule = `at most ${maxCountedEpoch}, unless the cluster was started by bootstrap: 'auto'`
   requireRule('epoch', epoch, fits, rule)
-  const peers = await ports.admin.changeSettings({ feature: 'advance', counters }, signal)
-  if (peers.length === 0) return
-  const text = `cannot raise the fencing tokens while these peers run an earlier release: ${peers.map(ports.nameOf).join(', ')}; upgrade them first`
-  throw new QuorateError('ERR_QUORATE_FEATURE_UNSUPPORTED', text, { feature: 'advance', peers })
+  await ports.admin.changeSettings({ counters }, signal)
 }

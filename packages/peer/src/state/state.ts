@@ -6,7 +6,6 @@
 import type { Clock } from '@quorate/kernel'
 import {
   type Cursor,
-  featureOf,
   type KeyOperation,
   type KeyValue,
   readForResync,
@@ -154,8 +153,8 @@ export class State {
 
   /**
    * Opens a lease: an owner of ephemeral keys that has its own timeout and survives this process.
-   * @throws QuorateError ERR_QUORATE_FEATURE_UNSUPPORTED while a peer of an earlier release is in the
-   * cluster; ERR_QUORATE_TOO_MANY_LEASES; ERR_QUORATE_LEASE_ENDED if the first renewal took too long
+   * @throws QuorateError ERR_QUORATE_TOO_MANY_LEASES;
+   * ERR_QUORATE_LEASE_ENDED if the first renewal took too long
    */
   lease(options: LeaseOptions): Promise<Lease> {
     return this.#leases.open(options)
@@ -175,8 +174,7 @@ export class State {
    * exists and whichever session owned it. Without them, a key keeps its kind and restarts its TTL,
    * and a missing key is created as a persistent key. `ifRevision: 0` means that it must not exist.
    * @throws QuorateError ERR_QUORATE_VERSION_MISMATCH { expected, actual }, ERR_QUORATE_STORE_FULL,
-   * ERR_QUORATE_DISK_FULL, ERR_QUORATE_EPHEMERAL_PARENT; with a lifetime,
-   * ERR_QUORATE_FEATURE_UNSUPPORTED { peers } while a peer of an earlier release is in the cluster
+   * ERR_QUORATE_DISK_FULL, ERR_QUORATE_EPHEMERAL_PARENT
    */
   async set(
     path: string,
@@ -219,8 +217,6 @@ export class State {
 
   /**
    * Adds to the signed 64-bit number that a key holds as decimal text. A missing key counts as 0.
-   * Resolves with undefined, and changes nothing, while some peer lacks the feature `recipes-2`.
-   * The `counter` recipe covers that case too.
    * @throws QuorateError ERR_QUORATE_NOT_A_COUNTER, ERR_QUORATE_COUNTER_OVERFLOW { value },
    * ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL
    */
@@ -228,14 +224,9 @@ export class State {
     path: string,
     delta: bigint,
     options: AbortOptions & AddOptions = noOptions,
-  ): Promise<{ sum: bigint; revision: number } | undefined> {
+  ): Promise<{ sum: bigint; revision: number }> {
     const operation = addOf(path, delta, options, this.#cluster.limits)
-    const { signal } = options
-    const { features } = this
-    const feature = featureOf(operation)
-    if (feature && !features.has(feature) && !(await features.enable(feature, { signal })))
-      return undefined
-    const { revision, keys } = await this.#requests.operate(operation, signal)
+    const { revision, keys } = await this.#requests.operate(operation, options.signal)
     return { sum: BigInt(keys[0]?.sum as string), revision }
   }
 

@@ -75,10 +75,8 @@ export class StoreWarning {
     const largest = await findLargestFolders(this.#cluster.state, pause)
     if (this.#isStopped) return
     const usage = `the store is ${Math.floor((100 * bytes) / limit)}% full, mostly with ${describeFolders(largest)}`
-    const hasReserve = this.#cluster.settings.features.includes('reserve')
-    const locks = hasReserve ? '' : ', and so are locks while a peer runs 0.3.0 or earlier'
     const advice = 'delete keys or queue items, or raise limits.storeBytes with peer.reconfigure()'
-    const text = `${usage}; at the limit, writes are refused${locks}; ${advice}`
+    const text = `${usage}; at the limit, writes are refused; ${advice}`
     this.#warn({ bytes, limit, largest }, text)
   }
 }

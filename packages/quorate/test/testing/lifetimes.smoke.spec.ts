@@ -36,36 +36,6 @@ describe('set with a lifetime', () => {
     assert.deepEqual(seen, ['create old 1', 'update new 2', 'update again 3', 'delete again 3'])
   })
 
-  it('keeps the order of calls while the feature is being enabled', async () => {
-    const { text } = first.state
-    assert.equal(first.features.has('set-lifetime'), false)
-    const results = await Promise.all([
-      text.set('/a', '1', ephemeral),
-      text.set('/a', '2'),
-      text.set('/a', '3', { ttlMs: 60_000 }),
-      text.set('/a', '4', { ifVersion: 3 }),
-    ])
-    assert.deepEqual(
-      results.map(({ version }) => version),
-      [1, 2, 3, 4],
-    )
-    assert.equal(first.features.has('set-lifetime'), true)
-  })
-
-  it('can be aborted while it waits for the feature', async () => {
-    cluster.partition(first)
-    const abort = new AbortController()
-    const waiting = first.state.text.set('/a', '1', { ...ephemeral, signal: abort.signal })
-    const later = first.state.text.set('/b', '2')
-    await cluster.advance(100)
-    abort.abort()
-    await assert.rejects(waiting, { outcome: 'not-applied' })
-    cluster.heal()
-    await cluster.advance(3_000)
-    await later
-    assert.equal(await read('/a'), undefined)
-  })
-
   it('leaves no permanent key if it is sent in the next session', async () => {
     await first.state.text.set('/a', 'idle', ephemeral)
     cluster.partition(first)
@@ -131,6 +101,5 @@ describe('set with a lifetime', () => {
       await assert.rejects(first.state.json.set('/a', 1, options), { code: 'ERR_QUORATE_OPTION' })
     }
     await first.state.json.set('/a', 1, { ephemeral: false, ttlMs: undefined, ifVersion: 0 })
-    assert.equal(first.features.has('set-lifetime'), false)
   })
 })

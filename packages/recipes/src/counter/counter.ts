@@ -1,8 +1,7 @@
 /**
  * A counter shared by all peers.
  *
- * The log applies each addition, so additions never conflict. While a process of 0.1.0
- * is in the cluster, each is a compare-and-set on the same key instead.
+ * The log applies each addition, so additions never conflict.
  *
  * No addition is lost or repeated, because an operation is applied at most once. An addition with an
  * unknown outcome is not retried. It rejects with
@@ -13,7 +12,6 @@
 import { type AbortOptions, OperationAbandonedError, type QuorateError } from '@quorate/peer'
 import { requireFields, requireRule } from '@quorate/peer/stateless'
 import { checkOptions, checkPeer } from '../arguments.ts'
-import { compareAndSet, setIfSame } from '../contention/compare-and-set.ts'
 import { counterOverflowError, notACounterError } from '../errors.ts'
 import { isRefusal, isSessionsEnd } from '../keys/outcomes.ts'
 import { recipePath } from '../names/recipe-keys.ts'
@@ -37,7 +35,7 @@ export interface Counter {
    * must be a safe integer; the sum is a bigint in any case.
    *
    * @throws QuorateError ERR_QUORATE_COUNTER_OVERFLOW beyond a signed 64-bit number,
-   * ERR_QUORATE_NOT_A_COUNTER, ERR_QUORATE_CONTENDED: nothing has changed
+   * ERR_QUORATE_NOT_A_COUNTER: nothing has changed
    */
   add: (delta: bigint | number, options?: AbortOptions) => Promise<bigint>
 }
@@ -61,8 +59,7 @@ export function counter(peer: KeyPeer, name: string, options: CounterOptions = {
       checkOptions(options)
       const isWhole = typeof delta === 'bigint' || Number.isSafeInteger(delta)
       requireRule('delta', delta, isWhole, 'a bigint or a whole number up to 2^53 - 1')
-      const addition = { path, delta: BigInt(delta), ttlMs, signal: options.signal }
-      return (await addInLog(state, addition)) ?? (await addByComparing(state, addition))
+      return await addInLog(state, { path, delta: BigInt(delta), ttlMs, signal: options.signal })
     },
   }
 }
@@ -74,18 +71,19 @@ interface Addition {
   readonly signal: AbortSignal | undefined
 }
 
-/** Returns undefined if the cluster or a custom peer does not offer the operation. */
 async function addInLog(
   state: KeyState,
   { path, delta, ttlMs, signal }: Addition,
-): Promise<bigint | undefined> {
-  // No counter can take a larger addend, and the comparing path reports the overflow.
-  if (state.tryAdd === undefined || BigInt.asIntN(65, delta) !== delta) return undefined
+): Promise<bigint> {
+  // The log takes no larger addend, and no counter could.
+  if (BigInt.asIntN(65, delta) !== delta) {
+    throw counterOverflowError(path, parse(path, (await state.get(path, { signal }))?.value), delta)
+  }
   for (;;) {
     // Wait for a majority before sending, so that a call that times out without one adds nothing.
     if (signal !== undefined) await state.sync({ signal })
     try {
-      return (await state.tryAdd(path, delta, { ttlMs, signal }))?.sum
+      return (await state.tryAdd(path, delta, { ttlMs, signal })).sum
     } catch (error) {
       if (isRefusal(error, 'ERR_QUORATE_COUNTER_OVERFLOW')) {
         throw counterOverflowError(path, (error as QuorateError).data.value as bigint, delta)
@@ -94,27 +92,6 @@ async function addInLog(
       if (!isLost || !isSessionsEnd(error) || signal?.aborted) throw error
     }
   }
-}
-
-function addByComparing(
-  state: KeyState,
-  { path, delta, ttlMs, signal }: Addition,
-): Promise<bigint> {
-  return compareAndSet(state, { path, signal }, async (key) => {
-    const before = parse(path, key?.value)
-    const sum = before + delta
-    if (!isInRange(sum)) throw counterOverflowError(path, before, delta)
-    return async () => {
-      const transaction = state.transaction()
-      const value = new TextEncoder().encode(`${sum}`)
-      // The time to live can be set only when the key is created.
-      const isTimed = key === undefined && ttlMs !== undefined
-      if (isTimed) transaction.check(path, { revision: 0 }).create(path, value, { ttlMs })
-      else setIfSame(transaction, { path, value, read: key })
-      await transaction.commit({ signal })
-      return sum
-    }
-  })
 }
 
 function isInRange(value: bigint): boolean {

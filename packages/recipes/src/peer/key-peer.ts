@@ -3,9 +3,7 @@ import type { Peer, State } from '@quorate/peer'
 import type { RecipePeer, RecipeState } from '../arguments.ts'
 
 /** The part of `peer.state` that these recipes use. */
-export type KeyState = RecipeState &
-  Pick<State, 'get' | 'set' | 'transaction'> &
-  Partial<Pick<State, 'tryAdd' | 'features'>>
+export type KeyState = RecipeState & Pick<State, 'get' | 'set' | 'transaction' | 'tryAdd'>
 
 /** The part of a peer that these recipes use. Every `Peer` satisfies it. */
 export type KeyPeer = RecipePeer & Partial<Pick<Peer, 'messages'>> & { readonly state: KeyState }

@@ -8,7 +8,7 @@
  * - `taken/item-N/by-0`: a placeholder that reserves space for a consumer's key. No consumer gets
  *   number 0;
  * - `taken/item-N/at-TIME`: the item's successor: a value that was put with `ifExists: 'replace'` while
- *   the item was active, and its due time. It needs the feature `queue-replace`;
+ *   the item was active, and its due time;
  * - `delayed/TIME-…` and `failed/TIME-…`: items that no consumer may take. Earlier releases do not
  *   look there. A failed item has its error in the key `error` below it;
  * - `ids/id-ID`: points to the item with this id. It counts only while that item exists, because a

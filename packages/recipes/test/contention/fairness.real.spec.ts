@@ -7,10 +7,9 @@ import { withState } from '../support/overridden-peer.ts'
 
 const item = new Uint8Array(1)
 
-/** A peer with only the members of 0.1.0: no additions, and no ranges. */
+/** A peer without ranges. */
 const asReleased = (peer: Peer): Peer =>
   withState(peer, ({ local }) => ({
-    tryAdd: undefined,
     local: { get: local.get, children: (path: string) => local.children(path) },
   }))
 
@@ -59,20 +58,14 @@ describe('competing processes', function () {
 
   for (const callers of [1, 10]) {
     describe(`with ${callers} callers each`, () => {
-      for (const [how, through] of [
-        ['in the log', (peer: Peer) => peer],
-        ['by comparing', asReleased],
-      ] as const) {
-        it(`share a counter that adds ${how}`, async () => {
-          const counters = peers.map((peer) => counter(through(peer), 'n'))
-          const total = await assertFair(
-            counters.map((one) => () => one.add(1)),
-            callers,
-          )
-          assert.equal(await done(counters[0]?.get() ?? assert.fail()), BigInt(total))
-          assert.equal(peers[0]?.features.has('recipes-2'), how === 'in the log')
-        })
-      }
+      it('share a counter', async () => {
+        const counters = peers.map((peer) => counter(peer, 'n'))
+        const total = await assertFair(
+          counters.map((one) => () => one.add(1)),
+          callers,
+        )
+        assert.equal(await done(counters[0]?.get() ?? assert.fail()), BigInt(total))
+      })
 
       it('share a configuration', async () => {
         const opened = await done(

@@ -227,8 +227,12 @@ describe('queues in the simulated world', function () {
       /the counter is/,
       (peer) =>
         withState(peer, (state) => ({
-          ...withoutChecks(state, '/recipes/counters/'),
-          tryAdd: undefined,
+          tryAdd: async (path: string, delta: bigint, { signal }: { signal?: AbortSignal }) => {
+            const key = await state.get(path, { signal })
+            const sum = BigInt(Buffer.from(key?.value ?? []).toString()) + delta
+            const { revision } = await state.set(path, Buffer.from(`${sum}`), { signal })
+            return { sum, revision }
+          },
         })),
     ],
   ]

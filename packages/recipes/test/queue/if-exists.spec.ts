@@ -30,7 +30,6 @@ describe('a put with ifExists', function () {
       code: 'ERR_QUORATE_ITEM_EXISTS',
       data: { path: '/recipes/queues/jobs', id: 'a' },
     })
-    assert.equal(q.peer(0).features.has('queue-replace'), false)
   })
 
   it('warns once if a handler puts its own id without it', async () => {

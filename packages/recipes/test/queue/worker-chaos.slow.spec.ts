@@ -196,8 +196,6 @@ function idOf(value: string): string {
 }
 
 function unlessAbandoned(error: unknown): void {
-  // The first replacement cannot enable its feature while a voter is missing.
-  if ((error as { code?: string }).code === 'ERR_QUORATE_FEATURE_UNSUPPORTED') return
   if (!(error instanceof OperationAbandonedError)) throw error
 }
 

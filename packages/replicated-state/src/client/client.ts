@@ -4,7 +4,7 @@
  * applied them. Each result is accurate: applied with this result, refused with this error, or,
  * once the session's end is in the log, not applied (invariant S3).
  */
-import { type Instant, minWindowBytes, type PeerId, SendWindow, type Timing } from '@quorate/kernel'
+import { type Instant, minWindowBytes, SendWindow, type Timing } from '@quorate/kernel'
 import type { NotAppliedReason, Operation, OperationResult, Submission } from '../kv/operation.ts'
 import type { Replica } from '../kv/replica.ts'
 import {
@@ -20,20 +20,13 @@ import {
   targetRetryBytes,
 } from '../limits.ts'
 import type { SessionHandle } from '../log/entry.ts'
-import {
-  operationProblem,
-  resultOf,
-  setsLifetime,
-  sizeOf,
-  weightOf,
-} from '../operations/queries.ts'
+import { operationProblem, resultOf, sizeOf, weightOf } from '../operations/queries.ts'
 import type { Outbox } from '../outbox.ts'
 import { Queue } from '../queue.ts'
 import type { Session, Sessions } from '../sessions/sessions.ts'
 import type { LeaderRoute } from './leader-route.ts'
-import { ReserveRetries, type Retriable } from './reserve-retries.ts'
 
-interface Submitted extends Retriable {
+interface Submitted extends Submission {
   readonly size: number
   readonly weight: number
 }
@@ -57,8 +50,6 @@ export interface ClientOptions {
     readonly limits: Limits
     readonly replica: Replica
   }
-  /** Whether the host answers the effects `enable-reserve` and `enable-set-lifetime`. */
-  readonly enablesReserve: boolean
 }
 
 /** For how many heartbeats the retry of a large batch waits while entries are being applied. */
@@ -71,7 +62,6 @@ export class Client {
   /** Operations not sent yet. They belong to no session, so they can move to the next one. */
   readonly #queue = new Queue<Submitted>()
   #queuedBytes = 0
-  readonly #retries: ReserveRetries<Submitted> | undefined
   /** The session in which operations may be sent now. */
   #current: SessionOperations | undefined
   /** Sessions that have ended locally, but whose end the local replica has not applied yet. */
@@ -94,18 +84,20 @@ export class Client {
   #progressAt: Instant = 0
   /** How many retries in a row made no progress. */
   #stalls = 0
-  #isEnablingSetLifetime = false
 
   constructor(options: ClientOptions) {
     this.#options = options
     this.#window = new SendWindow(options.timing)
-    if (options.enablesReserve) this.#retries = new ReserveRetries(options.outbox, options.state)
   }
 
   /** Whether the queue rejects every further operation, however small. */
   get isFull(): boolean {
     const { length } = this.#queue
     return length >= maxOperationsQueued || this.#queuedBytes >= maxOperationBytesQueued
+  }
+
+  get hasQueued(): boolean {
+    return this.#queue.length > 0
   }
 
   operate({ id, operation }: Submission): void {
@@ -119,47 +111,19 @@ export class Client {
       this.#refuse(id, 'overloaded')
       return
     }
-    this.#queue.push({ id, operation, size, weight: weightOf(operation, size), mayRetry: true })
+    this.#queue.push({ id, operation, size, weight: weightOf(operation, size) })
     this.#queuedBytes += size
   }
 
   withdraw(id: number): void {
     const submitted = this.#queue.remove((waiting) => waiting.id === id)
-    if (submitted === undefined) return this.#withdrawSent(id)
+    if (submitted === undefined) return
     this.#queuedBytes -= submitted.size
     this.#refuse(id, 'withdrawn')
   }
 
-  /** A sent operation is still settled, but gets no second attempt. */
-  #withdrawSent(id: number): void {
-    this.#retries?.withdraw(id)
-    for (const sent of this.#current?.operations ?? []) {
-      if (sent.id !== id) continue
-      sent.mayRetry = false
-      return
-    }
-  }
-
-  onReserveAnswered(): void {
-    this.#retries?.onAnswered()
-  }
-
-  onSetLifetimeAnswered(lacking: readonly PeerId[]): void {
-    this.#isEnablingSetLifetime = false
-    if (lacking.length === 0) return
-    const refusal = { ok: false, notApplied: true, reason: 'unsupported', lacking } as const
-    for (let left = this.#queue.length; left > 0; left--) {
-      const submitted = this.#queue.shift() as Submitted
-      if (this.#lacksFeature(submitted)) {
-        this.#queuedBytes -= submitted.size
-        this.#emitResult(submitted.id, refusal)
-      } else this.#queue.push(submitted)
-    }
-  }
-
   /** Refuses all unsent operations, because the session is closed permanently. */
   refuseQueued(reason: NotAppliedReason): void {
-    this.#retries?.reportAll()
     for (const { id } of this.#queue) this.#refuse(id, reason)
     this.#queue.clear()
     this.#queuedBytes = 0
@@ -173,7 +137,6 @@ export class Client {
 
   /** Stops sending in the current session. Its operations wait for the session's end in the log. */
   fence(): void {
-    this.#retries?.reportAll()
     const pending = this.#current
     this.#current = undefined
     this.#restart()
@@ -299,38 +262,16 @@ export class Client {
 
   /** Assigns sequence numbers to queued operations, as far as the window allows. */
   #admit({ operations }: SessionOperations): void {
-    if (this.#retries?.isEmpty === false) return this.#admitRetries(this.#retries, operations)
-    if (this.isDeferred) return
+    // Check only when sending: a queued operation may move to a new cluster.
+    if (this.isDeferred || this.#options.state.replica.limits.isProvisional) return
     const window = windowOf(this.#options.state.sessions.size)
     for (let next = this.#queue.first; next !== undefined; next = this.#queue.first) {
-      // Later operations wait behind this one, so that they apply in the order of their calls.
-      if (this.#lacksFeature(next)) return this.#enableSetLifetime()
       const weight = this.#inFlightWeight + next.weight
       if (operations.length > 0 && weight > window) return
       this.#queue.shift()
       this.#queuedBytes -= next.size
       this.#inFlightWeight = weight
       operations.push(next)
-    }
-  }
-
-  /** Ask only when sending: a queued operation may move to a new cluster, which has no features. */
-  #lacksFeature({ operation }: Submitted): boolean {
-    const { enablesReserve, state } = this.#options
-    return enablesReserve && !state.replica.limits.hasSetLifetime && setsLifetime(operation)
-  }
-
-  #enableSetLifetime(): void {
-    if (!this.#isEnablingSetLifetime) this.#options.outbox.emit({ type: 'enable-set-lifetime' })
-    this.#isEnablingSetLifetime = true
-  }
-
-  /** They go first, once all later operations have a result. They fitted one window before. */
-  #admitRetries(retries: ReserveRetries<Submitted>, operations: Queue<Submitted>): void {
-    if (operations.length > 0) return
-    for (const submitted of retries.take()) {
-      this.#inFlightWeight += submitted.weight
-      operations.push(submitted)
     }
   }
 
@@ -349,9 +290,7 @@ export class Client {
       pending.settled++
       const result = resultOf(submitted.operation, outcome)
       const { number } = session.id
-      const isCurrent = pending === this.#current
-      if (isCurrent) this.#settledOne(submitted, pending.settled, now)
-      if (isCurrent && this.#retries?.holdsBack(submitted, result, number)) continue
+      if (pending === this.#current) this.#settledOne(submitted, pending.settled, now)
       this.#options.outbox.emit({ type: 'result', id: submitted.id, result, session: number })
     }
   }
@@ -375,7 +314,6 @@ export class Client {
     pending.operations.clear()
     this.#fenced.delete(pending.handle)
     if (this.#current !== pending) return
-    this.#retries?.reportAll()
     this.#current = undefined
     this.#restart()
   }

@@ -2,7 +2,6 @@
  * Operations on the shared tree, and their results. An operation is applied at most once. Its
  * result is reported accurately, or as unknown when it can no longer be determined.
  */
-import type { PeerId } from '@quorate/kernel'
 import type { LeaseOperation, LeaseOutcome } from '../leases/operation.ts'
 import { maxTtlMs } from '../limits.ts'
 import type { RestoreOperation } from '../nodes/whole-nodes.ts'
@@ -142,7 +141,6 @@ export type NotAppliedReason =
   | 'session-expired'
   | 'session-closed'
   | 'no-session'
-  | 'unsupported'
 
 /**
  * A step's key as reported to the submitter. It has no version if it was deleted or only checked.
@@ -163,13 +161,7 @@ export type OperationResult =
       readonly lease?: LeaseOutcome
     }
   | { readonly ok: false; readonly error: OperationError }
-  | {
-      readonly ok: false
-      readonly notApplied: true
-      readonly reason: NotAppliedReason
-      /** For the reason `unsupported`: the peers that lack the operation's feature. */
-      readonly lacking?: readonly PeerId[]
-    }
+  | { readonly ok: false; readonly notApplied: true; readonly reason: NotAppliedReason }
   /** The operation was sent, but the state that recorded its outcome is gone. Very rare. */
   | { readonly ok: false; readonly unknown: true }
 

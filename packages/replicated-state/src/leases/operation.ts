@@ -1,6 +1,6 @@
 /**
  * Operations on leases, and writes under a lease. They run in the session of the peer that submits
- * them. 0.1.0 cannot read them, so they need the feature `zookeeper`.
+ * them.
  */
 import {
   type Limits,
@@ -30,7 +30,7 @@ export type StrictStep =
       readonly ttlMs: number
     }
   | {
-      /** `set-root` sets the data of `/`, which `set` refuses. It needs the feature `zookeeper-2`. */
+      /** `set-root` sets the data of `/`, which `set` refuses. */
       readonly type: 'set' | 'set-root'
       readonly path: string
       readonly value: Uint8Array

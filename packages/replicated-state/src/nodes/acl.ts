@@ -17,7 +17,7 @@ export const openAcl: Acl = []
 
 export const rights = { read: 1, write: 2, create: 4, delete: 8, admin: 16, all: 31 } as const
 
-/** Passes every ACL. 0.2.0 does not know it, so a write may carry it only with the feature `zookeeper-2`. */
+/** Passes every ACL. */
 export const superUser: Identity = { scheme: 'super', id: '' }
 
 export function isSuperUser({ scheme }: Identity): boolean {

@@ -1,6 +1,6 @@
 /**
  * The operation with which a restore or an import writes nodes as they were elsewhere. A node gets its
- * data and its ACL in one revision. It needs the feature `zookeeper-2`.
+ * data and its ACL in one revision.
  */
 import { pathProblem, rootPath } from '../kv/paths.ts'
 import { type Limits, maxOperationBytes, maxTtlMs, maxWholeNodes } from '../limits.ts'

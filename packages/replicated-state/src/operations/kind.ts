@@ -1,5 +1,4 @@
 /** What the state machine and its callers must know about one kind of operation or step. */
-import type { Feature } from '../features.ts'
 import type { Step } from '../kv/operation.ts'
 import type { Limits } from '../limits.ts'
 
@@ -8,8 +7,6 @@ import type { Limits } from '../limits.ts'
  * rows have one shape in V8 and each function sees operations of one type.
  */
 export interface Kind<Of, Wire> {
-  /** The feature that must be enabled before it is submitted; undefined if 0.1.0 applies it. */
-  readonly feature: Feature | undefined
   /** Describes why it is invalid in any state; undefined if it is valid. */
   readonly problem: (operation: Of, limits: Limits) => string | undefined
   /** Its approximate size in memory and on the wire, in bytes. */

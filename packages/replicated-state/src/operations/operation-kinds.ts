@@ -21,7 +21,6 @@ const operationKinds: Kinds<Operation, Wire> = {
   delete: stepKinds.delete,
   add: stepKinds.add,
   transaction: {
-    feature: undefined,
     problem: ({ steps }, limits) => transactionProblem(steps, limits),
     size: ({ steps }) => {
       let bytes = 0
@@ -52,7 +51,6 @@ const operationKinds: Kinds<Operation, Wire> = {
     },
   },
   lease: {
-    feature: 'zookeeper',
     problem: ({ action }, limits) =>
       action.type === 'create'
         ? stepKinds.create.problem(stepOfCreate(action), limits)
@@ -77,7 +75,6 @@ const operationKinds: Kinds<Operation, Wire> = {
     },
   },
   restore: {
-    feature: 'zookeeper-2',
     problem: restoreProblem,
     size: sizeOfRestore,
     count: ({ nodes }) => nodes.length,

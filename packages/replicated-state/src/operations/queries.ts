@@ -1,5 +1,4 @@
 /** Answers questions about any operation from its row, so that no caller names a kind. */
-import type { Feature } from '../features.ts'
 import {
   type Applied,
   type Operation,
@@ -13,19 +12,9 @@ import {
 import type { Limits } from '../limits.ts'
 import type { RefusedPart } from './kind.ts'
 import { kindOf } from './operation-kinds.ts'
-import { stepKindOf } from './step-kinds.ts'
 
 /** This many bytes take about as long to process as one small operation. */
 const bytesPerOperation = 4_096
-
-/** The feature that must be enabled before the operation is submitted; undefined if it needs none. */
-export function featureOf(operation: Operation): Feature | undefined {
-  const { feature } = kindOf(operation.type)
-  if (feature !== undefined) return feature
-  return stepsOf(operation)
-    .map(({ type }) => stepKindOf(type).feature)
-    .find((ofStep) => ofStep !== undefined)
-}
 
 /** The native steps of an operation. Of the lease operations, only `create` has one. A restore has none. */
 export function stepsOf(operation: Operation): readonly Step[] {
@@ -66,14 +55,9 @@ export function createsSessionKey(operation: Operation): boolean {
   return stepsOf(operation).some(isSessionKey)
 }
 
-export function isSessionKey(step: Step): boolean {
+function isSessionKey(step: Step): boolean {
   if (step.type === 'put') return step.lifetime === 'session'
   return step.type === 'create' && step.ephemeral
-}
-
-/** Whether it needs the feature `set-lifetime`. */
-export function setsLifetime(operation: Operation): boolean {
-  return stepsOf(operation).some(({ type }) => type === 'put')
 }
 
 /** The same operation, with each native value in a buffer of its own. */

@@ -27,7 +27,6 @@ const itsKey = ({ path }: Step): RefusedPart => ({ subject: path, compares: 'ver
 // The generated types ask for less than an `ArrayBufferLike`; any bytes will do.
 export const stepKinds: Kinds<Step, WireStep> = {
   create: {
-    feature: undefined,
     problem: (step, limits) =>
       valueProblem(step.value, limits) ??
       keyKindProblem(step) ??
@@ -54,7 +53,6 @@ export const stepKinds: Kinds<Step, WireStep> = {
     },
   },
   set: {
-    feature: undefined,
     problem: ({ path, value, ifVersion }, limits) =>
       valueProblem(value, limits) ??
       expectedProblem(ifVersion) ??
@@ -73,7 +71,6 @@ export const stepKinds: Kinds<Step, WireStep> = {
     },
   },
   put: {
-    feature: 'set-lifetime',
     problem: ({ path, value, lifetime }, limits) =>
       valueProblem(value, limits) ??
       (lifetime === 'session' ? undefined : ttlProblem(lifetime ?? 0)) ??
@@ -92,7 +89,6 @@ export const stepKinds: Kinds<Step, WireStep> = {
       isNumber(ttlMs) ? { type: 'put', path, value, lifetime: ttlMs || 'session' } : undefined,
   },
   delete: {
-    feature: undefined,
     problem: ({ path, ifVersion }, { pathBytes }) =>
       expectedProblem(ifVersion) ?? pathProblem(path, pathBytes),
     size: ({ path }) => path.length + stepBytes,
@@ -114,7 +110,6 @@ export const stepKinds: Kinds<Step, WireStep> = {
     },
   },
   add: {
-    feature: 'recipes-2',
     problem: ({ path, delta, ttlMs }, { pathBytes }) => {
       if (!isDecimal(delta)) return 'an addend must be a whole number of at most 20 digits'
       return ttlProblem(ttlMs) ?? pathProblem(path, pathBytes)
@@ -133,7 +128,6 @@ export const stepKinds: Kinds<Step, WireStep> = {
     },
   },
   check: {
-    feature: undefined,
     problem: ({ path, version }, { pathBytes }) =>
       expectedProblem(version) ?? pathProblem(path, pathBytes),
     size: ({ path }) => path.length + stepBytes,
@@ -148,7 +142,6 @@ export const stepKinds: Kinds<Step, WireStep> = {
       isNumber(version) ? { type: 'check', path, version } : undefined,
   },
   'check-revision': {
-    feature: undefined,
     problem: ({ path, revision }, { pathBytes }) =>
       expectedProblem(revision) ?? pathProblem(path, pathBytes),
     size: ({ path }) => path.length + stepBytes,

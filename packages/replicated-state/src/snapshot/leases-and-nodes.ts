@@ -1,4 +1,4 @@
-/** The parts of a snapshot that exist only once the feature `zookeeper` has been used. */
+/** The parts of a snapshot that exist only once a lease or a ZooKeeper node has been used. */
 import { pathProblem, rootPath } from '../kv/paths.ts'
 import type { Replica } from '../kv/replica.ts'
 import {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import {
   defaultLimits,
-  featureOf,
   mayAddData,
   type Operation,
   operationProblem,
@@ -25,30 +24,30 @@ const samples: Record<Operation['type'], [Operation, hex: string, facts: unknown
   create: [
     { type: 'create', path, value, ephemeral: true },
     '0a0a0a022f61120208091801',
-    [undefined, 36, true, false],
+    [36, true, false],
   ],
-  set: [{ type: 'set', path, value }, '12080a022f6112020809', [undefined, 36, true, true]],
+  set: [{ type: 'set', path, value }, '12080a022f6112020809', [36, true, true]],
   put: [
     { type: 'put', path, value, lifetime: 'session' },
     '4a080a022f6112020809',
-    ['set-lifetime', 36, true, false],
+    [36, true, false],
   ],
-  delete: [{ type: 'delete', path }, '1a040a022f61', [undefined, 34, false, false]],
-  add: [add, '32070a022f61120131', ['recipes-2', 34, true, true]],
+  delete: [{ type: 'delete', path }, '1a040a022f61', [34, false, false]],
+  add: [add, '32070a022f61120131', [34, true, true]],
   transaction: [
     { type: 'transaction', steps: [{ type: 'check-revision', path, revision: 5 }, add] },
     '22150a082a060a022f6110050a0932070a022f61120131',
-    ['recipes-2', 68, true, true],
+    [68, true, true],
   ],
   lease: [
     { type: 'lease', action: { type: 'create', by, path, value, sequential: false } },
     '3a120803120608011002180352022f615a020809',
-    ['zookeeper', 68, true, true],
+    [68, true, true],
   ],
   restore: [
     { type: 'restore', wallMs: 1, nodes: [node], counters: [], deleted: [] },
     '420e0801120a0a022f61120208091801',
-    ['zookeeper-2', 80, true, true],
+    [80, true, true],
   ],
 }
 
@@ -59,7 +58,7 @@ describe('the table of operations', () => {
       assert.equal(Buffer.from(bytes).toString('hex'), hex)
       assert.deepEqual(readOperation(Wire.decode(new Uint8Array(bytes))), operation)
       assert.equal(operationProblem(operation, defaultLimits), undefined)
-      const queries = [featureOf, sizeOf, writesValue, mayAddData]
+      const queries = [sizeOf, writesValue, mayAddData]
       assert.deepEqual(
         queries.map((query) => query(operation)),
         facts,

@@ -54,24 +54,24 @@ describe('setting data aside', function () {
   afterEach(restoreSystem)
   afterEach(removeAll)
 
-  it('keeps the identity, the boot counter, the vote and the format, and says where the rest is', async () => {
+  it('keeps the identity, the boot counter and the vote, and says where the rest is', async () => {
     const directory = freshDirectory()
     const warnings: string[] = []
     const disk = await open(directory, { warn: ({ message }) => warnings.push(message) })
-    await write(disk, value('features', 1), ...history)
+    await write(disk, ...history)
     await write(disk, setAside)
     const path = join(directory, 'set-aside', '1-old')
     assert.equal(warnings.length, 1)
     assert.ok(warnings[0]?.includes(`aside in ${path}; to read it`), warnings[0])
 
     const copy = await open(path)
-    assert.deepEqual(found(copy), { ...old, values: { ...old.values, features: [1] } })
+    assert.deepEqual(found(copy), old)
     assert.ok(!copy.privateKey.equals(disk.privateKey), 'the copy is never the same voter')
     if (process.platform !== 'win32') assert.equal(statSync(path).mode & 0o77, 0)
 
     await closeDisk(disk)
     const again = await open(directory)
-    assert.deepEqual(found(again), { ...cleared, values: { vote: [7], features: [1] } })
+    assert.deepEqual(found(again), { ...cleared, values: { vote: [7] } })
     assert.ok(again.privateKey.equals(disk.privateKey))
     assert.equal(again.boot, 2)
   })

@@ -3,7 +3,7 @@
 import type { ClusterCommand } from '@quorate/cluster'
 import { safetyPeriodOf } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
-import { presetsWithin } from '../faults/presets.ts'
+import { futureFeature, presetsWithin } from '../faults/presets.ts'
 import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 
@@ -43,7 +43,8 @@ export class Requests {
     if (kind === 'advance') {
       const { epoch, revision } = cluster.watches.cursor
       const counters = { epoch: epoch + 1, revision: revision + 1_000, sequence: 0 }
-      return { type: 'change-settings', id: 1, change: { feature: kind, counters } }
+      const feature = plan.presets === 'mixed' ? futureFeature : undefined
+      return { type: 'change-settings', id: 1, change: { feature, counters } }
     }
     if (plan.presets !== 'lan' && world.chance(0.7)) {
       const timing = world.pick(presetsWithin(plan.timing))

@@ -61,8 +61,6 @@ export interface OperationOutcome {
   readonly session: OracleSession
   readonly operation: Operation
   readonly index: number
-  /** Whether the log has an earlier attempt to write the same value. */
-  readonly isRepeated: boolean
   /** `ok`, or the error code. */
   readonly outcome: string
   /** For a refused transaction, the step that failed. */
@@ -185,7 +183,6 @@ export class Oracle {
       session,
       operation,
       index: this.#index,
-      isRepeated: value !== undefined && this.fates.has(textOf(value)),
       outcome: done.outcome,
       step: operation.type === 'transaction' ? done.step : undefined,
       revision: done.outcome === 'ok' ? this.revision : 0,

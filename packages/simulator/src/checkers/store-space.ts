@@ -9,8 +9,6 @@ interface Key {
 const mib = 1_024 * 1_024
 
 export class StoreSpace {
-  /** Whether a write has been refused for lack of space. */
-  hasFilled = false
   hasReserve = false
   /** How many writes have grown the store beyond its limit. */
   writesInReserve = 0
@@ -56,7 +54,6 @@ export class StoreSpace {
     const reserve = Math.max(mib, Math.min(32 * mib, this.#start))
     const fits = share > 0 && bytes <= this.#start + share * reserve
     if (fits) this.writesInReserve++
-    else this.hasFilled = true
     return fits
   }
 }

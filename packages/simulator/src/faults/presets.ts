@@ -11,8 +11,8 @@ import { type Feature, features } from '@quorate/replicated-state'
 /**
  * - `lan`: all peers start with that preset, and a reconfiguration changes single times.
  * - `datacenter`: all peers start with that preset, and a reconfiguration may change to another.
- * - `mixed`: an upgrade from `lan`. The first peers run 0.3.0 until they restart, later automatic
- *   replicas have `datacenter` in their options, and a reconfiguration may change the preset.
+ * - `mixed`: an upgrade from `lan`. The first peers lack `futureFeature` until they restart, later automatic
+ *   replicas have `datacenter` in their options, and a reconfiguration may change the preset or enable that feature.
  */
 export const presetMixes = ['lan', 'datacenter', 'mixed'] as const
 export type PresetMix = (typeof presetMixes)[number]
@@ -23,20 +23,17 @@ export function presetsOf(seed: number): PresetMix {
   return seed % 9 === 7 ? 'mixed' : 'lan'
 }
 
-/** The features of each earlier release. A simulated peer of that release differs only in these. */
-export const releases = {
-  '0.1.0': [],
-  '0.2.0': features.slice(0, features.indexOf('zookeeper-2')),
-  '0.3.0': features.slice(0, features.indexOf('queue-replace')),
-} as const satisfies Record<string, readonly Feature[]>
+/** A made-up feature of a later release. Simulated peers support it, unless their setup `isEarlier`. */
+export const futureFeature = 'future' as Feature
+export const futureFeatures: readonly Feature[] = [...features, futureFeature]
 
 export interface PeerSetup {
   /** The `timing` option. */
   readonly timing: Timing
   /** `bootstrap.expect` in its next run. @default that of the plan */
   readonly expect?: number
-  /** Set if the peer runs an earlier release until its first restart. */
-  readonly release?: keyof typeof releases | undefined
+  /** Set if the peer lacks `futureFeature` until its first restart. */
+  readonly isEarlier?: boolean | undefined
 }
 
 const earlierPeers = 2
@@ -52,7 +49,7 @@ export function setupOf(
 ): PeerSetup {
   const { presets, timing, auto } = plan
   if (presets !== 'mixed') return { timing }
-  if (position < earlierPeers) return { timing, release: '0.3.0' }
+  if (position < earlierPeers) return { timing, isEarlier: true }
   // With `expect`, a peer whose options differ from its cluster's would stop.
   return { timing: auto === undefined ? timing : datacenterTiming }
 }

@@ -4,7 +4,7 @@ import { longestLeaseMs, safetyPeriodOf } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
 import type { World } from '../world/world.ts'
 import type { Plan } from './plan.ts'
-import { presetsWithin } from './presets.ts'
+import { futureFeature, presetsWithin } from './presets.ts'
 
 /**
  * The election timeout varies by a factor of ten, with the longest lease that it allows. The
@@ -12,6 +12,7 @@ import { presetsWithin } from './presets.ts'
  */
 export function drawChange(world: World, plan: Plan): SettingsChange {
   const { timing } = plan
+  if (plan.presets === 'mixed' && world.chance(0.3)) return { feature: futureFeature }
   if (plan.presets !== 'lan' && world.chance(0.7)) {
     return { feature: 'reconfigure', timing: world.pick(presetsWithin(timing)) }
   }

@@ -21,7 +21,6 @@ export const requiredMarks: readonly string[] = [
   'app-put',
   'app-refused',
   'app-store-full',
-  'reserve-enabled',
   'reserve-used',
   'app-not-applied',
   'app-read',

@@ -12,10 +12,7 @@ export function keepRestoring(simulation: Simulation, id = 1): void {
   world.after(world.between(50, 1_500), () => keepRestoring(simulation, id + 1))
   const { run } = world.pick(simulation.peers)
   if (run === undefined) return
-  const { settings, state } = run.host.cluster
-  if (!settings.features.includes('zookeeper-2')) {
-    return dispatch(run, { type: 'change-settings', id, change: { feature: 'zookeeper-2' } })
-  }
+  const { state } = run.host.cluster
   // The replicas must refuse a zxid that the cluster has not reached.
   const saved = world.chance(0.2) ? 2 ** 30 : Math.floor(world.between(0, state.tree.revision))
   const operation = world.chance(0.3) ? deletion : restoreOf(saved)

@@ -20,7 +20,6 @@ export function runZooKeeper(simulation: Simulation, plan: ZooKeeperPlan): numbe
   const paths = Array.from({ length: plan.clients }, (_, i) => `/client-${i}`)
   const clients = paths.map((path) => new Client({ simulation, gateways, leases, paths }, path))
   for (const client of clients) world.after(500, () => client.act())
-  // Until then, the clients use a cluster without the feature that a restore needs.
   world.after(world.between(500, safetyMs / 3), () => keepRestoring(simulation))
   for (let at = 2_000; at < safetyMs; at += world.between(0, 2 * plan.faultEveryMs)) {
     world.at(at, () => injectFault(simulation))

@@ -42,7 +42,6 @@ export interface Connections extends Monitored {
   readonly watches: Watches<Connection>
   /** Asks for a call of `flush`. */
   wake: (connection: Connection) => void
-  enableFeature: () => void
   onAttached: (connection: Connection) => void
   onClosed: (connection: Connection) => void
 }
@@ -365,7 +364,6 @@ export class Connection implements Client {
     if (handshake === undefined || this.#command !== undefined) return
     if (!context.options.peer.isSessionHeld || context.isFull) return
     if (!this.#mayAttempt()) return
-    if (!context.isEnabled) return this.#gateway.enableFeature()
     if (!this.#hasCaughtUp && isAhead(handshake, context)) return this.#catchUp()
     context.budget.spend(costs.handshake)
     const { action, password } = actionOf(handshake, context)

@@ -13,13 +13,9 @@ import { Subtrees } from '../access/subtrees.ts'
 import type { GatewayEffect, GatewayOptions, PeerCommand } from '../contract.ts'
 import { defaultWorkPerTurn, maxWriteBytesInFlight, maxWritesInFlight } from '../limits.ts'
 import { Traffic } from '../monitoring/traffic.ts'
-import { growthOf } from '../nodes/new-rules.ts'
 import { Budget } from '../turns/budget.ts'
 import { EventBacklog } from '../turns/event-backlog.ts'
 import { LongReplies } from '../turns/long-replies.ts'
-
-/** A feature that only some writes need. */
-export type WriteFeature = 'zookeeper-2' | 'reserve'
 
 export class GatewayContext {
   readonly options: GatewayOptions
@@ -35,23 +31,16 @@ export class GatewayContext {
   lacksDiskSpace = false
   /** Of all connections, for the four-letter words. */
   readonly traffic = new Traffic()
-  /** About how much the writes in flight may add to the store. */
-  growthInFlight = 0
   /** How many connections were closed for each reason. */
   readonly closed = new Map<string, number>()
   #effects: GatewayEffect[] = []
   #submissions: Submission[] = []
   readonly #operations = new Map<
     number,
-    { size: number; growth: number; done: (result: OperationResult) => void }
+    { size: number; done: (result: OperationResult) => void }
   >()
   readonly #reads = new Map<number, (isReadable: boolean) => void>()
   #bytesInFlight = 0
-  /** The command that enables `zookeeper-2`, and what waits for its answer. */
-  readonly #enabling = new Map<
-    WriteFeature,
-    { readonly id: number; readonly waiting: (() => void)[] }
-  >()
 
   constructor(options: GatewayOptions) {
     this.options = options
@@ -61,14 +50,6 @@ export class GatewayContext {
 
   get replica(): Replica {
     return this.options.peer.cluster.state.replica
-  }
-
-  get isEnabled(): boolean {
-    return this.options.peer.cluster.settings.features.includes('zookeeper')
-  }
-
-  get hasNewRules(): boolean {
-    return this.options.peer.cluster.settings.features.includes('zookeeper-2')
   }
 
   /** Whether writes must wait. They wait for unsent events too, so that those cannot pile up. */
@@ -113,10 +94,7 @@ export class GatewayContext {
   submit(operation: Operation, done: (result: OperationResult) => void): number {
     const id = this.options.nextId()
     const size = sizeOf(operation)
-    const action = operation.type === 'lease' ? operation.action : undefined
-    const growth = action?.type === 'write' ? growthOf(action.steps.length, size) : 0
-    this.#operations.set(id, { size, growth, done })
-    this.growthInFlight += growth
+    this.#operations.set(id, { size, done })
     this.#bytesInFlight += size
     this.#submissions.push({ id, operation })
     return id
@@ -130,27 +108,6 @@ export class GatewayContext {
     return id
   }
 
-  /** Calls `done` once the feature is enabled, or a peer is known to lack it. */
-  enable(feature: WriteFeature, done: () => void): void {
-    const waiting = this.#enabling.get(feature)?.waiting
-    if (waiting !== undefined) return void waiting.push(done)
-    const id = this.options.nextId()
-    this.#enabling.set(feature, { id, waiting: [done] })
-    this.command({ type: 'change-settings', id, change: { feature } })
-  }
-
-  onSettingsAnswer(answered: number, peers: readonly string[]): void {
-    for (const [feature, { id, waiting }] of this.#enabling) {
-      if (id !== answered) continue
-      this.#enabling.delete(feature)
-      // The peer's own warning about a full store covers a missing reserve.
-      if (peers.length > 0 && feature !== 'reserve')
-        this.emit({ type: 'unsupported', feature, peers })
-      for (const done of waiting) done()
-      return
-    }
-  }
-
   /** Cancels a command, unless it has ended or was sent. */
   withdraw(id: number): void {
     if (this.#reads.delete(id)) this.command({ type: 'withdraw-read', id })
@@ -162,7 +119,6 @@ export class GatewayContext {
     if (pending === undefined) return
     this.#operations.delete(id)
     this.#bytesInFlight -= pending.size
-    this.growthInFlight -= pending.growth
     pending.done(result)
   }
 

@@ -6,26 +6,22 @@
 import type { Instant } from '@quorate/kernel'
 import {
   type Attachment,
-  isSuperUser,
   type LeaseAction,
   type LeaseOutcome,
-  maxFormerStrictSteps,
   operationProblem,
   Queue,
   type Sliced,
 } from '@quorate/replicated-state'
 import type { CloseReason, Refusal } from '../contract.ts'
 import { maxQueuedBytes, maxQueuedRequests } from '../limits.ts'
-import { needsReserve } from '../nodes/full-store.ts'
-import { fullPathOf, needsNewRules, needsPlannedLimits } from '../nodes/new-rules.ts'
 import { type Asker, answerQuery, isLong, setsWatches } from '../nodes/queries.ts'
 import { excessOf, sizesOf } from '../nodes/sizes.ts'
-import { answerOf, translate } from '../nodes/writes.ts'
+import { answerOf, fullPathOf, translate } from '../nodes/writes.ts'
 import { costOfBytes, costs } from '../turns/budget.ts'
 import { errors } from '../wire/codes.ts'
 import type { Answer } from '../wire/replies.ts'
 import type { Query, Request, Write } from '../wire/requests.ts'
-import type { GatewayContext, WriteFeature } from './context.ts'
+import type { GatewayContext } from './context.ts'
 import type { Credentials } from './credentials.ts'
 
 /** The connection that a pipeline belongs to. */
@@ -54,8 +50,6 @@ interface Slot {
   reading?: { readonly revision: number; readonly work: Sliced<Answer> }
   /** The id of the command to the peer, once there is one. */
   command?: number
-  /** For a write that needs a feature: the last one that it asked for, and whether it still waits. */
-  enabling?: { readonly feature: WriteFeature; isWaiting: boolean }
   done?: { readonly revision: number; readonly answer: Answer }
 }
 
@@ -132,7 +126,6 @@ export class Pipeline {
       if (slot === undefined || this.#context.budget.isSpent) return
       const { request } = slot
       const isWrite = request.type === 'write' && this.#client.credentials.isAdmitted
-      if (isWrite && this.#awaitsFeature(slot, request)) return
       if (isWrite) this.#write(slot, request)
       else if (request.type === 'close') this.#close(slot)
       else if (request.type !== 'ping') return
@@ -236,32 +229,6 @@ export class Pipeline {
     return undefined
   }
 
-  /** Tries to enable the features that a write needs. Later requests wait behind the write. */
-  #awaitsFeature(slot: Slot, write: Write): boolean {
-    if (slot.enabling?.isWaiting) return true
-    const feature = this.#nextFeature(slot, write)
-    if (feature === undefined) return false
-    const enabling = { feature, isWaiting: true }
-    slot.enabling = enabling
-    this.#context.enable(feature, () => {
-      enabling.isWaiting = false
-      this.#client.wake()
-    })
-    return true
-  }
-
-  /** `zookeeper-2` comes first, because its planned limits may make the reserve unnecessary. */
-  #nextFeature({ enabling, bytes }: Slot, write: Write): WriteFeature | undefined {
-    const context = this.#context
-    const needsRules =
-      enabling === undefined &&
-      !context.hasNewRules &&
-      (needsNewRules(write, this.#client.identities) || needsPlannedLimits(write, bytes, context))
-    if (needsRules) return 'zookeeper-2'
-    if (enabling?.feature === 'reserve') return undefined
-    return needsReserve(write, bytes, context) ? 'reserve' : undefined
-  }
-
   #write(slot: Slot, write: Write): void {
     const { options, replica, budget } = this.#context
     budget.spend(costs.request + costOfBytes(slot.bytes))
@@ -270,16 +237,13 @@ export class Pipeline {
       slot.done = { revision: replica.tree.revision, answer: errors.system }
       return this.#client.warn('disk-full')
     }
-    const proved = this.#client.identities
-    // A peer of 0.2.0 would refuse what the others let the super user do.
-    const identities = this.#context.hasNewRules ? proved : proved.filter((id) => !isSuperUser(id))
+    const { identities } = this.#client
     const { limits } = options.peer.cluster
     const { steps, error } = translate(write, identities, limits, this.#context)
     const wallMs = Math.max(0, Math.floor(options.wall()))
     const serial = ++this.#serial
     const action = { type: 'write', by: this.#by, serial, wallMs, identities, steps } as const
-    const isReadable = this.#context.hasNewRules || steps.length <= maxFormerStrictSteps
-    if (isReadable && operationProblem({ type: 'lease', action }, limits) === undefined) {
+    if (operationProblem({ type: 'lease', action }, limits) === undefined) {
       this.#submit(slot, action, (outcome) => answerOf(write, outcome, error, this.#context))
     } else {
       this.#warnOfSize(slot)

@@ -27,7 +27,6 @@ import {
 import type { Change, Write } from '../wire/requests.ts'
 import { isSameAcl, storedAcl } from './acls.ts'
 import { aclOfAncestor, maskedStat } from './ancestors.ts'
-import { errorUnderOldRules } from './new-rules.ts'
 import { isReserved, isReservedNode } from './node-view.ts'
 
 export interface Translated {
@@ -40,12 +39,17 @@ export interface Translated {
 interface Scope {
   readonly replica: Replica
   readonly subtrees: Subtrees
-  readonly hasNewRules: boolean
 }
 
 const modes = { ephemeral: [1, 3], sequential: [2, 3, 6], container: 4, timed: [5, 6], last: 6 }
 const maxTtlMs = 2 ** 40 - 1
 const noBytes = new Uint8Array(0)
+
+/** The path of a change, with a number if it creates a sequential node. */
+export function fullPathOf(change: Change): string {
+  const isNumbered = change.type === 'create' && modes.sequential.includes(change.mode)
+  return isNumbered ? numberedPath(change.path, 0) : change.path
+}
 
 export function translate(
   write: Write,
@@ -53,12 +57,11 @@ export function translate(
   limits: Limits,
   scope: Scope,
 ): Translated {
-  const { subtrees, hasNewRules } = scope
+  const { subtrees } = scope
   const steps: StrictStep[] = []
   for (const change of write.changes) {
-    const oldError = hasNewRules ? undefined : errorUnderOldRules(change, identities)
     const step = subtrees.allows(change)
-      ? (oldError ?? stepOf(change, identities, limits))
+      ? stepOf(change, identities, limits)
       : stepOutside(change, identities, scope)
     if (typeof step === 'number') return { steps: [...steps, { type: 'refuse' }], error: step }
     steps.push(step)

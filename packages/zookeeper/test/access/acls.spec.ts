@@ -117,48 +117,4 @@ describe('ACLs', () => {
       )
     }
   })
-
-  describe('and the feature zookeeper-2', () => {
-    it('is not enabled by writes that 0.2.0 knows, nor by reads of the super user', () => {
-      assert.equal(
-        call(bench.connect({ subject: 'CN=app' }), opcodes.create, create('/a')).error,
-        errors.ok,
-      )
-      assert.equal(
-        call(bench.connect({ subject: 'CN=admin' }), opcodes.getData, read(path)).error,
-        errors.ok,
-      )
-      assert.deepEqual(bench.features, ['zookeeper'])
-    })
-
-    it('is enabled by the first sasl ACL, and later requests keep their order', () => {
-      bench.hasQuorum = false
-      other.request(opcodes.create, createWith('/a', [31, 'sasl', 'app'], [4, 'world', 'anyone']))
-      other.request(opcodes.create, create('/a/b'))
-      bench.hasQuorum = true
-      bench.pass(50)
-      assert.deepEqual(other.errors(), [errors.ok, errors.ok])
-      assert.deepEqual(bench.features, ['zookeeper', 'zookeeper-2'])
-    })
-
-    it('keeps new ACLs and the super user out of the log beside an old peer', () => {
-      bench.oldPeers = ['old']
-      const admin = bench.connect({ subject: 'CN=admin' })
-      const results = [
-        call(other, opcodes.create, createWith('/a', [31, 'sasl', 'app'])),
-        call(admin, opcodes.create, createWith('/a', [31, 'auth', ''])),
-        call(admin, opcodes.setData, setData(path)),
-        call(admin, opcodes.create, create('/a')),
-      ].map(({ error }) => error)
-      assert.deepEqual(results, [
-        errors.invalidAcl,
-        errors.invalidAcl,
-        errors.noPermission,
-        errors.ok,
-      ])
-      assert.equal(bench.warnings[0], 'zookeeper-2: old')
-      bench.oldPeers = []
-      assert.equal(call(admin, opcodes.setData, setData(path)).error, errors.ok)
-    })
-  })
 })

@@ -1,6 +1,6 @@
 /** A gateway on a single replica that commits every operation when the test lets it. */
 import { createHash } from 'node:crypto'
-import { defaultLimits, type Limits, type Operation, Replica } from '@quorate/replicated-state'
+import { defaultLimits, type Operation, Replica } from '@quorate/replicated-state'
 import type { GatewayInput, GatewayOptions, Origin, PeerCommand } from '../../src/contract.ts'
 import { Gateway } from '../../src/gateway.ts'
 import { FrameSplitter, JuteReader, JuteWriter, opcodes } from '../../src/index.ts'
@@ -68,10 +68,11 @@ export class Bench {
   storeBytes = defaultLimits.storeBytes
   /** A change reaches the replica with `configure`. */
   readonly limits = { ...defaultLimits }
-  readonly replica = new Replica(undefined, () => {
-    const limits = { ...this.limits, storeBytes: this.storeBytes }
-    return this.features.includes('reserve') ? { ...limits, hasReserve: true } : limits
-  })
+  readonly replica = new Replica(undefined, () => ({
+    ...this.limits,
+    storeBytes: this.storeBytes,
+    hasReserve: true,
+  }))
   now = 0
   /** While false, commands wait. */
   hasQuorum = true
@@ -79,18 +80,11 @@ export class Bench {
   isOverloaded = false
   refusesReads = false
   lacksDiskSpace = false
-  readonly features = ['zookeeper']
-  /** The peers that keep a feature from being enabled. */
-  oldPeers: readonly string[] = []
-  /** The features that the gateway has warned of, with the peers that lack them. */
-  readonly warnings: string[] = []
   /** The refused clients, as `ip refusal`. */
   readonly refusals: string[] = []
   /** What the gateway has said about requests that are too large. */
   readonly excesses: string[] = []
   readonly timing = { driftBound: 0.01 }
-  /** The limits that the feature `zookeeper-2` would bring. */
-  plannedLimits: Limits | undefined
   /** The other voters that are alive, and how many entries each lacks. */
   readonly followers = new Map<string, number>()
   /** Called after each flush. */
@@ -106,7 +100,6 @@ export class Bench {
     const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
     this.replica.apply({ type: 'open-session', term: 1, session })
     const leading = { lagOf: (peer: string) => this.followers.get(peer) }
-    const bench = this
     const cluster = {
       state: { replica: this.replica, committedVoters: ['a', 'b', 'c'], leading },
       membership: {
@@ -115,12 +108,8 @@ export class Bench {
       limits: this.limits,
       election: { role: 'leader', leader: 'a' },
       settings: {
-        features: this.features,
         minDriftBound: 0.01,
         timing: this.timing,
-        get plannedLimits() {
-          return bench.plannedLimits
-        },
       },
     }
     this.#gateway = new Gateway({
@@ -204,7 +193,6 @@ export class Bench {
       for (const effect of this.#gateway.step(input, this.now)) {
         if (effect.type === 'wake') this.#inputs.push({ type: 'flush' })
         if (effect.type === 'command') this.#commands.push(effect.command)
-        if (effect.type === 'unsupported') this.warnings.push(`${effect.feature}: ${effect.peers}`)
         if (effect.type === 'refused') this.refusals.push(`${effect.ip} ${effect.refusal}`)
         if (effect.type === 'refused' && effect.excess) this.excesses.push(effect.excess.text)
         if (!('connection' in effect)) continue
@@ -226,7 +214,7 @@ export class Bench {
     }
   }
 
-  /** Applies `storeBytes` and the features to the replica. */
+  /** Applies `storeBytes` to the replica. */
   configure(): void {
     const configuration = { foundingId: 'f', voters: ['a'], seats: 1, settings: new Uint8Array() }
     this.replica.apply({ type: 'configuration', term: 1, configuration })
@@ -234,11 +222,6 @@ export class Bench {
 
   #perform(command: PeerCommand): GatewayInput[] {
     if (command.type === 'renew-leases') return [{ ...command, type: 'leases-renewed' }]
-    if (command.type === 'change-settings') {
-      if (this.oldPeers.length === 0) this.features.push(command.change.feature)
-      if (command.change.feature === 'reserve') this.configure()
-      return [{ type: 'settings-answer', id: command.id, lacking: this.oldPeers }]
-    }
     if (command.type === 'read')
       return [{ type: this.refusesReads ? 'read-refused' : 'readable', id: command.id }]
     if (command.type !== 'operate') return []

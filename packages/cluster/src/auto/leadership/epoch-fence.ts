@@ -14,7 +14,6 @@ import {
 } from '@quorate/kernel'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
 import { promiseMsOf } from '../../census/census.ts'
-import { peersLacking } from '../../members/feature-support.ts'
 import { changeSettings } from '../../settings/settings.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
@@ -167,13 +166,11 @@ export class EpochFence {
   #mayRaise(applied: Configuration): boolean {
     if (isClockEpoch(epochOf(applied))) return true
     const { parts, sightings } = this.#replica
-    const { membership, state } = parts
+    const { membership } = parts
     if (this.#replica.hasDisks() && sightings.latest === undefined) return false
     const isReplica = (voter: string) =>
       decodeTags(membership.get(voter)?.tags ?? new Uint8Array(0)).isAuto === true
-    return (
-      applied.voters.every(isReplica) && peersLacking('advance', membership, state).length === 0
-    )
+    return applied.voters.every(isReplica)
   }
 
   /** Asks for the new epoch, and returns whether it is in force. */
@@ -187,8 +184,7 @@ export class EpochFence {
     if (state.leading?.mayReconfigure !== true || state.configuration !== applied) return false
     const latest = Math.max(sightings.latest?.epoch ?? 0, asClockEpoch(epoch))
     raise.epoch = clockEpoch(listing.wallMs(now), latest)
-    const automatic = changeSettings(applied.settings, { feature: 'auto' })
-    const settings = changeSettings(automatic, { feature: 'advance' })
+    const settings = changeSettings(applied.settings)
     const counters = { epoch: raise.epoch, revision: 0, sequence: 0 }
     context.mark('auto-epoch-raised')
     context.to('state', { type: 'set-settings', settings, above, counters })

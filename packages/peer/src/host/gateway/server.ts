@@ -6,7 +6,6 @@ import { type Clock, formatAddress } from '@quorate/kernel'
 import { bindError } from '@quorate/runtime'
 import { GatewayHost, type SocketEffect } from '@quorate/zookeeper'
 import type { ServerOptions } from '../../contract/gateway.ts'
-import { featureUnsupportedError } from '../../model/errors.ts'
 import { lacksDiskSpace } from '../../model/quorum.ts'
 import { Admission, ipOf } from './admission.ts'
 import { gatewayCrypto } from './crypto.ts'
@@ -25,11 +24,6 @@ interface Surroundings {
 const lingerMs = 2_000
 const warnEveryMs = 60_000
 
-const needsOf = {
-  zookeeper: "serve ZooKeeper's clients",
-  'zookeeper-2': "apply a ZooKeeper client's write that needs the feature zookeeper-2",
-}
-
 export class GatewayServer {
   readonly #options: ServerOptions
   readonly #surroundings: Surroundings
@@ -41,7 +35,7 @@ export class GatewayServer {
   #lastConnection = 0
   /** Kept apart, so that refused clients cannot hide a problem of the gateway. */
   readonly #refusals: RefusalLog
-  readonly #warnedAt = new Map<string, number>()
+  #warnedAt = Number.NEGATIVE_INFINITY
   #closed: Promise<void> | undefined
 
   constructor(options: ServerOptions, surroundings: Surroundings) {
@@ -98,7 +92,7 @@ export class GatewayServer {
     } catch (error) {
       throw bindError(error, { protocol: 'TCP', host, port, use: "ZooKeeper's clients" })
     }
-    this.#server.on('error', (error) => this.#warn('socket', error))
+    this.#server.on('error', (error) => this.#warn(error))
     this.#checkFileLimit()
     const bound = this.#server.address() as AddressInfo
     return formatAddress(bound.address, bound.port)
@@ -178,10 +172,6 @@ export class GatewayServer {
   }
 
   #perform(effect: SocketEffect): void {
-    if (effect.type === 'unsupported') {
-      const { feature, peers } = effect
-      return this.#warn(feature, featureUnsupportedError(needsOf[feature], peers, feature))
-    }
     if (effect.type === 'refused')
       return this.#refusals.add(effect.ip, refusalTexts[effect.refusal], effect.excess)
     const { connection } = effect
@@ -207,10 +197,10 @@ export class GatewayServer {
     )
   }
 
-  #warn(kind: string, error: unknown): void {
+  #warn(error: unknown): void {
     const { clock, warn } = this.#surroundings
-    if (clock.now() < (this.#warnedAt.get(kind) ?? Number.NEGATIVE_INFINITY) + warnEveryMs) return
-    this.#warnedAt.set(kind, clock.now())
+    if (clock.now() < this.#warnedAt + warnEveryMs) return
+    this.#warnedAt = clock.now()
     warn(error)
   }
 }

@@ -11,7 +11,6 @@
 import { OperationAbandonedError, onAbort } from '@quorate/peer'
 import { lastSerialized, runSerialized } from '../../contention/serialize.ts'
 import { Turn } from '../../contention/turn.ts'
-import { replaceUnsupportedError } from '../../errors.ts'
 import { isRefusal } from '../../keys/outcomes.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
@@ -32,9 +31,6 @@ export interface LineOptions {
   /** Called when the last put has ended. The line must not be used afterwards. */
   readonly onEmpty: () => void
 }
-
-/** A consumer of an earlier release would delete an active item together with its successor. */
-const replaceFeature = 'queue-replace'
 
 export class PutLine {
   readonly #peer: KeyPeer
@@ -122,7 +118,6 @@ export class PutLine {
     const [peer, keys] = [this.#peer, this.#keys]
     const { capacity, waits } = this.#options
     const fits = () => new PutBatch(keys, capacity).add(first.item)
-    if (first.item.ifExists === 'replace' && !this.#canReplace) await this.#enableReplace(signal)
     if (!fits()) {
       if (!waits) return this.#end(first)?.resolve(false)
       await untilTrue(peer, keys.folder, { holds: fits, recursive: true, signal })
@@ -153,7 +148,6 @@ export class PutLine {
     if (isAlone) return [first]
     const puts: PendingPut[] = []
     for (const put of this.#puts) {
-      if (put !== first && put.item.ifExists === 'replace' && !this.#canReplace) break
       if (put.item.dueMs !== undefined && !hasClock) break
       if (puts.push(put) === maxSteps) break
     }
@@ -219,18 +213,5 @@ export class PutLine {
     if (dueMs !== undefined) return true
     const existing = ifExists === 'replace' && id !== undefined && this.#keys.lookUp(id).item
     return existing ? this.#keys.isTaken(existing.name) : false
-  }
-
-  get #canReplace(): boolean {
-    return this.#peer.state.features?.has(replaceFeature) === true
-  }
-
-  async #enableReplace(signal: AbortSignal): Promise<void> {
-    const { features } = this.#peer.state
-    const isEnabled = await features?.enable(replaceFeature, { signal }).catch((error) => {
-      // This process's own peer is from a release that does not know the name.
-      if (!isRefusal(error, 'ERR_QUORATE_OPTION')) throw error
-    })
-    if (!isEnabled) throw replaceUnsupportedError(replaceFeature)
   }
 }

@@ -12,9 +12,8 @@ export interface Producer<T> {
    * Resolves when the item, or an earlier one with its id, is in the queue. Waits while the queue is full.
    *
    * @throws OperationAbandonedError: the item may be in the queue, and `settled` gives the outcome;
-   * QuorateError ERR_QUORATE_ITEM_EXISTS with `ifExists: 'fail'`, or ERR_QUORATE_FEATURE_UNSUPPORTED
-   * with `ifExists: 'replace'` while a peer runs an earlier release; the reason of `signal` while it
-   * waits; and what `state.set` throws
+   * QuorateError ERR_QUORATE_ITEM_EXISTS with `ifExists: 'fail'`; the reason of `signal` while it waits;
+   * and what `state.set` throws
    */
   put: (value: T, options?: PutOptions) => Promise<void>
   /** Returns false, and adds nothing, if the queue is full. */

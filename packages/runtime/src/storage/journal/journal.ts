@@ -14,7 +14,7 @@
  */
 import { assert } from '@quorate/kernel'
 import type { Operation, Put } from '../records/batch-builder.ts'
-import { journalFormatOf } from '../records/formats.ts'
+import { newestFormat } from '../records/formats.ts'
 import { encodeMeta, type Meta, metaKey, readKey, readMeta } from '../records/records.ts'
 import { reasonOf } from '../storage-error.ts'
 import { blockCount, fitsInBlock, JournalFile, removeJournal } from './journal-file.ts'
@@ -154,7 +154,7 @@ export class Journal {
   #mark(isMarked: boolean): Put {
     const meta = this.#meta
     assert(meta !== undefined, 'the first batch after opening has a meta record')
-    const format = isMarked ? journalFormatOf(meta.format) : meta.format
+    const format = isMarked ? newestFormat : meta.format
     return { type: 'put', key: metaKey, value: encodeMeta({ ...meta, format }) }
   }
 }

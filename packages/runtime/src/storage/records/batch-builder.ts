@@ -16,7 +16,7 @@
  */
 import { assert, outlivesCluster, type StorageRecord } from '@quorate/kernel'
 import { identityName } from '../identity.ts'
-import { formatOf } from './formats.ts'
+import { writtenFormat } from './formats.ts'
 import { RecordBuffers } from './record-buffers.ts'
 import {
   checksumOf,
@@ -135,7 +135,7 @@ export class BatchBuilder {
 
   #meta(): Meta {
     return {
-      format: formatOf(this.#values),
+      format: writtenFormat,
       storeId: this.#storeId,
       sequence: this.#sequence,
       first: this.#first,

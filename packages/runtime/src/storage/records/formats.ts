@@ -1,18 +1,14 @@
-/** Looks up format numbers in the kernel's table of storage formats. */
-import { storageFormats } from '@quorate/kernel'
+/**
+ * The numbers of the storage formats. All have the same records: a higher number only makes an earlier
+ * release refuse a directory. So a feature that adds a kind of log entry needs two new numbers.
+ */
 
-const [unmarked] = storageFormats
-export const oldestFormat = unmarked.format
-export const newestFormat = Math.max(...storageFormats.map((row) => row.journalFormat))
-
-export function formatOf(values: ReadonlyMap<string, unknown>): number {
-  return (storageFormats.findLast(({ mark }) => mark && values.has(mark)) ?? unmarked).format
-}
-
-export function journalFormatOf(format: number): number {
-  return (storageFormats.findLast((row) => row.format <= format) ?? unmarked).journalFormat
-}
+export const oldestFormat = 3
+/** The format of every directory that this release has written to. */
+export const writtenFormat = 9
+/** Replaces `writtenFormat` while a journal may hold later writes. */
+export const newestFormat = 10
 
 export function isJournalFormat(format: number | undefined): boolean {
-  return storageFormats.some((row) => row.journalFormat === format)
+  return format === 6 || format === 8 || format === 10
 }

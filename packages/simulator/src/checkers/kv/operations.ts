@@ -111,22 +111,9 @@ export class Operations implements Observer {
     const fate = this.#oracle.fates.get(String(write.number))
     if (fate === undefined) return
     const { result } = write
-    if (this.#lostSecondAttempt(write, fate)) return
     const error = result !== undefined && 'error' in result ? result.error : undefined
     if (error?.code === fate.outcome && error.step === fate.step) return
     this.#simulation.report('S3', `${this.#describe(write, undefined)}, which was ${fate.outcome}`)
-  }
-
-  /** Whether the write waited for the reserve, and its session ended before the second attempt. */
-  #lostSecondAttempt(
-    { result }: Write,
-    { outcome, isRepeated, session }: OperationOutcome,
-  ): boolean {
-    if (result === undefined || !('notApplied' in result)) return false
-    const { sessions, space } = this.#oracle
-    const isOfEnd = result.reason === 'session-expired' || result.reason === 'session-closed'
-    const isWaiting = outcome === 'store-full' && !isRepeated && space.hasReserve
-    return isWaiting && isOfEnd && !sessions.has(session.handle)
   }
 
   #describe({ run, operation, result, number }: Write, revision: Revision | undefined): string {

@@ -1,6 +1,6 @@
 /**
- * S9: only coordination keys grow a full store, and they are refused only beyond the reserve. The
- * feature is not enabled before the store has filled, because it shuts out earlier releases.
+ * S9: only coordination keys grow a full store, and they are refused only beyond the reserve. So no
+ * write may come before the entry that enables the reserve.
  */
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Observer } from '../../observe/observer.ts'
@@ -17,7 +17,6 @@ export class ReserveUse implements Observer {
   #open: Write[] = []
   #asked = 0
   #hasNewResults = false
-  #isEnabled = false
   #counted = 0
 
   constructor(simulation: Simulation, history: History, oracle: Oracle) {
@@ -36,12 +35,9 @@ export class ReserveUse implements Observer {
     if (appliedIndex === index && index === lastFullIndex && tree.revision === revision + 1) {
       this.#simulation.report('S9', `${run.name} applies entry ${index}, which has no space`)
     }
-    const { hasReserve, hasFilled, writesInReserve } = this.#oracle.space
-    if (hasReserve && !this.#isEnabled) {
-      this.#isEnabled = true
-      this.#simulation.count('reserve-enabled')
-      if (!hasFilled)
-        this.#simulation.report('S9', 'the reserve is enabled, but no write was refused')
+    const { hasReserve, writesInReserve } = this.#oracle.space
+    if (!hasReserve && this.#oracle.fates.size > 0) {
+      this.#simulation.report('S9', 'a write was applied before the reserve was enabled')
     }
     for (; this.#counted < writesInReserve; this.#counted++) this.#simulation.count('reserve-used')
     if (!this.#hasNewResults) return

@@ -3,12 +3,10 @@
  * bound at every live peer. A peer whose session has ended may get one failure, and then retries.
  * On a LAN, a restarted device first waits until its previous session has timed out. A transfer to a
  * higher priority restarts that timeout, so each adds one to the bound.
- * The first use of a feature holds up later writes for two safety periods, if a peer's release stays unknown.
  * The checker also measures the slowest operation and the longest time without a leader.
  */
 
 import type { ClusterNotice } from '@quorate/cluster'
-import { safetyPeriodOf } from '@quorate/kernel'
 import { bounds } from '../../faults/plan.ts'
 import type { Observer } from '../../observe/observer.ts'
 import { isLeading, type ProcessRun } from '../../process-run.ts'
@@ -23,8 +21,6 @@ interface Probe {
   read: Read
   /** For each transfer that has delayed its session, the timeout that began again. */
   readonly restartedMs: number[]
-  /** The wait for a feature that an earlier operation was then refused. */
-  featureMs?: number
 }
 
 /** The worst times of a run after its faults, in milliseconds of true time. */
@@ -71,7 +67,6 @@ export class Liveness implements Observer {
   }
 
   readonly onNotice = (leader: ProcessRun, notice: ClusterNotice): void => {
-    if (notice.type === 'result') this.#onResult(leader, notice.result)
     if (notice.type !== 'transfer' || notice.outcome !== 'handed-over') return
     const { peers, plan } = this.#simulation
     const priorityOf = (id: string) => peers.find(({ run }) => run?.id === id)?.priority ?? 0
@@ -109,14 +104,6 @@ export class Liveness implements Observer {
     }
   }
 
-  #onResult(run: ProcessRun, result: Extract<ClusterNotice, { type: 'result' }>['result']): void {
-    if (!('reason' in result) || result.reason !== 'unsupported') return
-    const { membership, settings } = run.host.cluster
-    const probe = this.#probes.find((one) => one.run === run && !isComplete(one.write))
-    const isUnknown = result.lacking?.every((peer) => membership.get(peer) === undefined)
-    if (probe !== undefined && isUnknown) probe.featureMs = 2 * safetyPeriodOf(settings.timing)
-  }
-
   #noteLed(): void {
     const { now } = this.#simulation.world
     this.#leaderlessMs = Math.max(this.#leaderlessMs, now - (this.#ledAt ?? now))
@@ -146,8 +133,8 @@ export class Liveness implements Observer {
   }
 }
 
-function boundOf({ restartedMs, featureMs = 0 }: Probe): number {
-  return restartedMs.reduce((sum, ms) => sum + ms, bounds.operationMs + featureMs)
+function boundOf({ restartedMs }: Probe): number {
+  return restartedMs.reduce((sum, ms) => sum + ms, bounds.operationMs)
 }
 
 function completedAt({ write, read }: Probe): number {

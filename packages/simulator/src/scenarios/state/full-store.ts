@@ -1,5 +1,5 @@
 /** A store that is full, and the reserve that keeps locks working in it (S9). */
-import { defaultLimits, type Operation } from '@quorate/replicated-state'
+import { defaultLimits } from '@quorate/replicated-state'
 import type { SimulatedPeer } from '../../peer.ts'
 import { dispatch } from '../../process-run.ts'
 import type { Write } from '../../workload/history.ts'
@@ -17,10 +17,6 @@ function fill(script: Script, peer: SimulatedPeer): void {
   }
 }
 
-function hasReserve(script: Script, peer: SimulatedPeer): boolean {
-  return script.of(peer).settings.features.includes('reserve')
-}
-
 function isRefused(script: Script, write: Write): boolean {
   const { result } = script.done(write)
   return result !== undefined && 'error' in result && result.error.code === 'store-full'
@@ -33,7 +29,6 @@ export const locksInFullStore: Scenario = {
     const { leader, others } = script.bootstrap()
     const [caller, other] = others
     fill(script, leader)
-    script.check(!hasReserve(script, leader), 'nothing is enabled before a write is refused')
     const first = script.lock(caller, lockOf(1))
     const put = script.set(caller, `${queue}/items/more`)
     const overwrite = script.set(caller, `${queue}/items/10`)
@@ -73,36 +68,6 @@ export const promotionInFullStore: Scenario = {
     script.check(isRefused(script, script.set(caller, `${queue}/items/9`)), 'a put is refused')
     script.check(script.done(promote('1')).result?.ok === true, 'it uses the freed space')
     script.done(promote('2'))
-    script.conclude()
-  },
-}
-
-export const orderInFullStore: Scenario = {
-  name: 'a write that a full store refused does not overtake a later one',
-  run: (begin) => {
-    const script = begin({ storeBytes })
-    const [caller] = script.bootstrap().others
-    fill(script, caller)
-    const create = script.lock(caller, '/e/deep/lock')
-    const remove = script.write(caller, (): Operation => ({ type: 'delete', path: '/e/deep/lock' }))
-    script.check(isRefused(script, create), 'the refusal stands')
-    script.done(remove)
-    script.until('the reserve is enabled', () => hasReserve(script, caller), 1_000)
-    script.run(200)
-    script.check(!script.of(caller).state.tree.has('/e/deep/lock'), 'the key does not appear')
-    script.conclude()
-  },
-}
-
-export const cancelledInFullStore: Scenario = {
-  name: 'a cancelled lock gets no second attempt in a full store',
-  run: (begin) => {
-    const script = begin({ storeBytes })
-    const [caller] = script.bootstrap().others
-    fill(script, caller)
-    const lock = script.lock(caller, lockOf(1))
-    script.withdraw(caller)
-    script.check(isRefused(script, lock), 'the refusal stands')
     script.conclude()
   },
 }

@@ -2,7 +2,6 @@
 import { datacenterTiming, lanTiming, type Timing } from '@quorate/kernel'
 import { Stage } from '../../auto/stage.ts'
 import { invariants } from '../../checkers/invariants.ts'
-import { releases } from '../../faults/presets.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
@@ -232,61 +231,6 @@ export const missingVoterWaits: readonly Scenario[] = (
     script.until('it is replaced', () => !state.committedVoters.includes(id), 2_000)
   },
 }))
-
-export const earlierReleases: readonly Scenario[] = (
-  Object.keys(releases) as (keyof typeof releases)[]
-).map((release) => ({
-  name: `a cluster changes to datacenter only after its peer of ${release} is upgraded, and then refuses that release`,
-  run: (begin) => {
-    const script = begin()
-    const old = script.add({ hasBootstrap: true })
-    old.setup = { timing: lanTiming, release }
-    old.start()
-    const [current] = script.startMany(2, { hasBootstrap: true }) as [SimulatedPeer]
-    script.settle()
-    const lacking = reconfigure(script, current, datacenterTiming)
-    script.check(lacking.join() === old.id, 'the answer names the earlier peer')
-    script.check(script.of(current).settings.features.length === 0, 'no feature is enabled')
-    script.crash(old)
-    old.start()
-    script.settle()
-    script.run(1_000)
-    script.check(reconfigure(script, current, datacenterTiming).length === 0, 'the change is made')
-    const late = script.add({ hasBootstrap: false })
-    late.setup = { timing: lanTiming, release }
-    late.start()
-    script.until('it is refused', () => script.marks('earlier-release-refused') === 1, 3_000)
-    script.conclude()
-  },
-}))
-
-export const earlierInitialVoter: Scenario = {
-  name: 'initial voters with datacenter bootstrap only once the last of them is upgraded',
-  run: (begin) => {
-    const script = begin({ timing: datacenterTiming })
-    const reasons: string[] = []
-    script.simulation.watch({
-      onNotice: (_, notice) => void (notice.type === 'refused' && reasons.push(notice.reason)),
-    })
-    const old = script.add({ hasBootstrap: true })
-    // The closest timing that an earlier release can have.
-    old.setup = { timing: { ...datacenterTiming, safetyPeriodMs: undefined }, release: '0.3.0' }
-    old.start()
-    script.startMany(2, { hasBootstrap: true })
-    script.run(4_000)
-    const hasCluster = script.peers.some((peer) => script.of(peer).clusterId !== undefined)
-    script.check(!hasCluster, 'there is no cluster')
-    const named = 'safetyPeriodMs is 5000 here and not set'
-    script.check(
-      reasons.some((reason) => reason.includes(named)),
-      'a warning names the setting',
-    )
-    script.crash(old)
-    old.setup = { timing: datacenterTiming }
-    old.start()
-    script.settle(10_000)
-  },
-}
 
 /** The steps of a bootstrap and of a transfer are measured in rounds, which are shorter than on a LAN. */
 export const transfersOnSlowDisks: Scenario = {

@@ -1,23 +1,31 @@
-/** A feature is first used while a voter is off. Guards cluster/src/admin/absent-voters.ts. */
+/** A new feature is first used while a peer lacks it, or a voter is off. Guards cluster/src/admin. */
 import { lanTiming, type PeerId } from '@quorate/kernel'
-import { type Feature, features } from '@quorate/replicated-state'
+import { futureFeature } from '../../faults/presets.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
 /** Asks for the feature, and returns the peers that lack it. */
-function enable(script: Script, peer: SimulatedPeer, feature: Feature, withinMs = 1_000): string {
-  const id = features.indexOf(feature)
+function enable(
+  script: Script,
+  peer: SimulatedPeer,
+  withinMs = 1_000,
+  meanwhile = () => {},
+): string {
   let lacking: readonly PeerId[] | undefined
   script.simulation.watch({
     onNotice: (run, notice) => {
-      const isAnswer = notice.type === 'settings-answer' && notice.id === id
-      if (isAnswer && run === peer.run) lacking = notice.lacking
+      if (notice.type === 'settings-answer' && run === peer.run) lacking = notice.lacking
     },
   })
-  dispatch(script.runOf(peer), { type: 'change-settings', id, change: { feature } })
-  script.until(`the request for ${feature} is answered`, () => lacking !== undefined, withinMs)
+  dispatch(script.runOf(peer), {
+    type: 'change-settings',
+    id: 1,
+    change: { feature: futureFeature },
+  })
+  meanwhile()
+  script.until('the request is answered', () => lacking !== undefined, withinMs)
   return String(lacking)
 }
 
@@ -27,21 +35,62 @@ function restart(script: Script, stopped: readonly SimulatedPeer[]): void {
   script.settle(10_000)
 }
 
+function bootstrapWithEarlierVoter(script: Script): {
+  earlier: SimulatedPeer
+  others: [SimulatedPeer, SimulatedPeer]
+} {
+  const earlier = script.add({ hasBootstrap: true })
+  earlier.setup = { timing: lanTiming, isEarlier: true }
+  earlier.start()
+  const others = script.startMany(2, { hasBootstrap: true }) as [SimulatedPeer, SimulatedPeer]
+  script.settle()
+  return { earlier, others }
+}
+
+export const featureAfterUpgrade: Scenario = {
+  name: 'a feature is enabled only after the last peer is upgraded, and then refuses the earlier release',
+  run: (begin) => {
+    const script = begin()
+    const { earlier, others } = bootstrapWithEarlierVoter(script)
+    script.check(enable(script, others[0]) === earlier.id, 'the answer names the earlier peer')
+    script.check(!script.of(others[0]).settings.features.includes(futureFeature), 'it is off')
+    script.crash(earlier)
+    earlier.start()
+    script.settle()
+    script.run(1_000)
+    script.check(enable(script, others[0]) === '', 'the feature is enabled')
+    const late = script.add({ hasBootstrap: false })
+    late.setup = { timing: lanTiming, isEarlier: true }
+    late.start()
+    script.until('it is refused', () => script.marks('earlier-release-refused') === 1, 3_000)
+    script.conclude()
+  },
+}
+
+export const featureBesideUnknownVoter: Scenario = {
+  name: 'a request for a feature waits for a voter of unknown release, and holds up no write',
+  run: (begin) => {
+    const script = begin()
+    const { earlier, others } = bootstrapWithEarlierVoter(script)
+    restart(script, others)
+    const write = () => script.checkWrite(others[0], '/a/1', 200)
+    script.check(enable(script, others[0], 10_000, write) === earlier.id, 'the wait ends')
+    script.check(enable(script, others[0], 100) === earlier.id, 'the next request does not wait')
+    earlier.start()
+    script.settle()
+    script.run(1_000)
+    script.check(enable(script, others[0]) === '', 'the upgraded voter supports it')
+    script.conclude()
+  },
+}
+
 export const featuresAfterRestart: Scenario = {
-  name: 'every feature is enabled after two of three voters have restarted',
+  name: 'a feature is enabled after two of three voters have restarted',
   run: (begin) => {
     const script = begin()
     const { leader: away, others } = script.bootstrap()
     restart(script, others)
-    const { result } = script.done(
-      script.write(others[0], (value) => ({ type: 'put', path: '/e/1', value, lifetime: 5_000 })),
-      200,
-    )
-    script.check(result?.ok === true, 'the first put is applied at once')
-    // Only a full store may enable the reserve (S9).
-    for (const feature of features.filter((name) => name !== 'reserve')) {
-      script.check(enable(script, others[1], feature) === '', `${feature} is enabled`)
-    }
+    script.check(enable(script, others[1]) === '', 'the feature is enabled')
     away.start()
     script.conclude()
   },
@@ -55,7 +104,7 @@ export const featureAfterForgetting: Scenario = {
     others[0].crash()
     const { membership } = script.of(leader)
     script.until('it is forgotten', () => membership.get(others[0].id) === undefined, 120_000)
-    script.check(enable(script, leader, 'recipes-2') === '', 'the feature is enabled')
+    script.check(enable(script, leader) === '', 'the feature is enabled')
   },
 }
 
@@ -67,7 +116,7 @@ export const featureOfNewcomer: Scenario = {
     restart(script, others)
     const newcomer = script.start({ hasBootstrap: false })
     script.settle()
-    script.check(enable(script, newcomer, 'recipes-2') === '', 'the feature is enabled')
+    script.check(enable(script, newcomer) === '', 'the feature is enabled')
   },
 }
 
@@ -79,13 +128,13 @@ export const downgradeBehindBack: Scenario = {
     const [stale, downgraded] = others
     script.crash(stale)
     script.crash(downgraded)
-    downgraded.setup = { timing: lanTiming, release: '0.3.0' }
+    downgraded.setup = { timing: lanTiming, isEarlier: true }
     downgraded.start()
     script.settle()
     script.checkWrite(leader)
     const staying = script.peers.filter((peer) => peer !== downgraded)
     restart(script, staying)
-    const lacking = enable(script, stale, 'set-lifetime', 11_000)
+    const lacking = enable(script, stale, 11_000)
     script.check(lacking === downgraded.id, 'the refusal names the downgraded voter')
   },
 }

@@ -29,17 +29,18 @@ export const stateMutations: readonly Mutation[] = [
   },
   {
     invariant: 'S9',
-    name: 'any refusal enables the reserve',
+    name: 'operations go ahead without the baseline features',
     edits: [
       {
-        file: 'replicated-state/src/client/reserve-retries.ts',
-        find: "return 'error' in result && result.error.code === 'store-full'",
-        replace: "return 'error' in result",
+        file: 'replicated-state/src/client/client.ts',
+        find: ' || this.#options.state.replica.limits.isProvisional',
+        replace: '',
       },
+      // Without a voter of 0.10.0, the leader would always be first.
       {
-        file: 'replicated-state/src/client/reserve-retries.ts',
-        find: 'const filledShare = 0.9',
-        replace: 'const filledShare = 0',
+        file: 'cluster/src/admin/baseline-entry.ts',
+        find: 'this.#options.voter !== false || ',
+        replace: '',
       },
     ],
     plan: { ...faults(), ...voters(1), operationEveryMs: 40, safetyMs: 4_000 },
