@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 
-export const pages: readonly string[] = globSync([
-  '*.md',
-  'docs/**/*.md',
-  '{packages,examples}/*/README.md',
-  'test/README.md',
-])
-  .map((path) => path.replaceAll('\\', '/'))
-  .sort()
+export const pages: readonly string[] = pagesIn('.')
+
+export function pagesIn(folder: string): string[] {
+  const patterns = ['*.md', 'docs/**/*.md', '{packages,examples}/*/README.md', 'test/README.md']
+  return globSync(patterns, { cwd: folder })
+    .map((path) => path.replaceAll('\\', '/'))
+    .sort()
+}
 
 export function read(path: string): string {
   return readFileSync(path, 'utf8').replaceAll('\r\n', '\n')

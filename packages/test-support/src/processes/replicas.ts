@@ -72,7 +72,7 @@ export async function leaderFirst(all: readonly Replica[]): Promise<Replica[]> {
   return [leader, ...all.filter((one) => one !== leader)]
 }
 
-const currentProgram = new URL('replica-program.ts', import.meta.url)
+const program = new URL('replica-program.ts', import.meta.url)
 
 export class Replicas {
   readonly running = new Set<Replica>()
@@ -85,12 +85,8 @@ export class Replicas {
     this.#options = options
   }
 
-  /** `enter` is a command prefix that runs the process on another host. `program` selects another release. */
-  start(
-    more: Partial<PeerOptions> = {},
-    enter: readonly string[] = [],
-    program: URL = currentProgram,
-  ): Replica {
+  /** `enter` is a command prefix that runs the process on another host. */
+  start(more: Partial<PeerOptions> = {}, enter: readonly string[] = []): Replica {
     const name = `r${++this.#count}`
     const options = { cluster: this.#cluster, name, bootstrap: 'auto', ...this.#options, ...more }
     const [execPath = '', ...execArgv] = [...enter, process.execPath]
