@@ -9,11 +9,13 @@ describe('determinism', function () {
   this.timeout(0)
   const start = 6
   const seeds = 3
+  const runs = new Map<number, ReturnType<typeof runSeed>>()
+  const silentRunOf = (seed: number) => runs.get(seed) ?? runs.set(seed, runSeed(seed)).get(seed)
 
   for (let seed = start; seed < start + seeds; seed++) {
     it(`the same seed gives the same ${kindOf(seed)} run, also with a written trace and no checkers`, () => {
       const lines: string[] = []
-      const silent = runSeed(seed)
+      const silent = silentRunOf(seed)
       const written = runSeed(seed, { write: (line) => lines.push(line), without: invariants })
       assert.equal(written.digest, silent.digest)
       assert.deepEqual([...written.marks], [...silent.marks])
@@ -22,8 +24,8 @@ describe('determinism', function () {
   }
 
   it('each seed gives a different run, and the same one on any thread', async () => {
-    const here = await digests(1)
-    assert.equal(here.size, seeds)
+    const numbers = Array.from({ length: seeds }, (_, i) => start + i)
+    const here = new Map(numbers.map((seed) => [seed, silentRunOf(seed).digest]))
     assert.equal(new Set(here.values()).size, seeds)
     assert.deepEqual(await digests(2), here)
   })

@@ -1,38 +1,26 @@
 /** The leader must see the end of three processes within its lease of 350 ms, so these tests run alone. */
 import assert from 'node:assert/strict'
-import { leaderFirst, type Replica, Replicas } from '@quorate/test-support/processes/replicas'
+import { onEachTransport } from '@quorate/test-support/each-transport'
+import { leaderFirst, Replicas } from '@quorate/test-support/processes/replicas'
 import { until } from '@quorate/test-support/until'
-import type { PeerOptions } from 'quorate'
 
-describe("bootstrap 'auto' on one host", function () {
+onEachTransport("bootstrap 'auto' on one host", function (transport) {
   this.timeout(120_000)
   let replicas: Replicas
 
   beforeEach(() => {
-    replicas = new Replicas({ timing: { sessionTimeoutMs: 3_000 }, discovery: { lan: false } })
+    replicas = new Replicas({
+      timing: { sessionTimeoutMs: 3_000 },
+      discovery: { lan: false },
+      transport,
+    })
   })
   afterEach(() => replicas.kill())
 
-  for (const each of ['tcp', 'quic'] as const) {
-    it(`a leader that outlives three of five voters goes on without a recovery, over ${each}`, async () => {
-      await outliveThree(
-        [1, 2, 3, 4, 5].map(() => replicas.start({ transport: each })),
-        { transport: each },
-      )
-    })
-  }
-
-  async function allVote(all: readonly Replica[]): Promise<void> {
+  it('a leader that outlives three of five voters goes on without a recovery', async () => {
+    const all = [1, 2, 3, 4, 5].map(() => replicas.start())
     await replicas.writing()
     await until('all five vote', () => all.every(({ lastWrite }) => lastWrite?.voters === 5))
-  }
-
-  /** Kills three followers of five voters, and then lets the voters grow again. */
-  async function outliveThree(
-    all: readonly Replica[],
-    options: Partial<PeerOptions> = {},
-  ): Promise<void> {
-    await allVote(all)
     const ordered = await leaderFirst(all)
     const survivors = ordered.slice(0, 2)
     const identities = () =>
@@ -45,8 +33,8 @@ describe("bootstrap 'auto' on one host", function () {
     for (const { lastWrite, recoveries } of survivors) {
       assert.deepEqual([lastWrite?.voters, lastWrite?.names.length, recoveries], [1, 5, []])
     }
-    const added = replicas.start(options)
+    const added = replicas.start()
     await until('three replicas vote', () => added.lastWrite?.voters === 3, 60_000)
     replicas.assertOneHolder()
-  }
+  })
 })

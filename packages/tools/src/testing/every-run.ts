@@ -1,5 +1,5 @@
 /**
- * What plain `.ci/run` takes of the long kinds. It must stay near 40 minutes on two cores, so it
+ * What plain `.ci/run` takes of the long kinds. It must stay short on two cores, so it
  * leaves most tests of other programs, and of the tests themselves, to `--everything`.
  */
 import { alternating, type Job, matchesAny, partsOf, sampleOf, turnOf } from './jobs.ts'

@@ -4,9 +4,8 @@
  * no processor time. Beside them, one computing job runs on each core.
  */
 import { availableParallelism } from 'node:os'
-import { setTimeout as delay } from 'node:timers/promises'
+import { IdleGate } from './idle-gate.ts'
 import type { Job } from './jobs.ts'
-import { loadMeter } from './load.ts'
 
 export interface Lanes {
   /** The most jobs on real time that run at once, besides the extra lane. 1 has no extra lane. */
@@ -16,15 +15,17 @@ export interface Lanes {
   readonly untilIdle?: () => Promise<void>
 }
 
-/** Another job starts only while work of normal priority takes less than this share of all cores. */
-const maxLoad = 0.6
-const sampleMs = 500
-
 export async function runInLanes(jobs: readonly Job[], lanes: Lanes): Promise<void> {
-  const { maxShared, run, untilIdle = untilLoadIsLow } = lanes
+  const { maxShared, run } = lanes
+  const gate = new IdleGate()
+  const untilIdle = lanes.untilIdle ?? (() => gate.untilIdle())
   const jobsIn = (name: Job['kind']['lanes']) => jobs.filter(({ kind }) => kind.lanes === name)
   const onRealTime = async () => {
-    await runAtMost(maxShared, jobsIn('shared'), run, untilIdle)
+    const start = (job: Job) => {
+      gate.onStart()
+      return run(job)
+    }
+    await runAtMost(maxShared, jobsIn('shared'), start, untilIdle).finally(() => gate.close())
     await runAtMost(1, jobsIn('exclusive'), run)
   }
   await Promise.all([runAtMost(availableParallelism(), jobsIn('computing'), run), onRealTime()])
@@ -62,11 +63,4 @@ function nextJob(left: readonly Job[], running: readonly Job[], width: number): 
   if (forExtra !== undefined) return forExtra
   if (running.length >= width + Number(isExtraTaken)) return undefined
   return left.find((job) => !mostlyWaits(job)) ?? left[0]
-}
-
-async function untilLoadIsLow(): Promise<void> {
-  const load = loadMeter()
-  // The timer must not keep a finished run alive.
-  do await delay(sampleMs, undefined, { ref: false })
-  while (load() > maxLoad)
 }
