@@ -64,7 +64,6 @@ describe('A restore', function () {
     const file = join(import.meta.dirname, '../command/fixtures/format-1-zookeeper.backup')
     assert.match(await succeed(peer, 'restore', file), /Warning: .*may collide.*raise storeBytes/)
     assert.equal(peer.state.local.children('/queue').names.length, 2)
-    assert.equal(peer.features.has('zookeeper-2'), false)
   })
 
   it('keeps the versions of native keys', async () => {

@@ -19,7 +19,7 @@ export function recoveryMs({ sessionTimeoutMs }: Timing): number {
 /**
  * For how long datagrams keep a session whose link is silent. A blocked link then ends a short
  * session no later than it would end one of a safety period. It is 0 for a timing without a period
- * of its own, so releases that lack the feature never get such datagrams.
+ * of its own.
  */
 export function sessionBridgeMs(timing: Timing): number {
   return safetyPeriodOf(timing) - timing.sessionTimeoutMs

@@ -270,7 +270,7 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: client,
-        find: '    if (submitted === undefined) return this.#withdrawSent(id)\n',
+        find: '    if (submitted === undefined) return\n',
         replace: "    if (submitted === undefined) return this.#refuse(id, 'withdrawn')\n",
       },
     ],
