@@ -1,5 +1,8 @@
 /** What `runAs` does to a real process. `test/examples/service*` run a whole service with it. */
 import assert from 'node:assert/strict'
+import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import { createPeer, type Peer } from 'quorate'
@@ -18,43 +21,53 @@ describe('a process with runAs', function () {
     cluster = uniqueCluster('run-as')
   })
 
-  describe("whose timing differs from its cluster's, which is fatal,", () => {
+  describe("that has a copy of a running peer's directory, which is fatal,", () => {
     let first: Peer
+    let root: string
     const fail = (QUORATE_TIMING, ...words) =>
       run(
         {
           QUORATE_BOOTSTRAP: 'none',
           QUORATE_SEEDS: first.address,
           QUORATE_LISTEN: '127.0.0.1',
+          QUORATE_DATA: join(root, 'copy'),
+          QUORATE_ADOPT: 'true',
           QUORATE_TIMING,
         },
         ...words,
       )
 
     beforeEach(async () => {
-      first = await createPeer({ cluster, bootstrap: { expect: 1 } })
+      root = mkdtempSync(join(tmpdir(), 'quorate-run-as-'))
+      const options = { cluster, bootstrap: { expect: 1 }, storage: join(root, 'original') }
+      await (await createPeer(options)).stop()
+      cpSync(options.storage, join(root, 'copy'), { recursive: true })
+      first = await createPeer(options)
       await first.ready()
     })
-    afterEach(() => first.stop())
+    afterEach(async () => {
+      await first.stop()
+      rmSync(root, { recursive: true })
+    })
 
     for (const [title, ...words] of [
-      ['without a listener', 'wan'],
-      ['with a logger that prints nothing', 'wan', 'logger'],
-      ['after its listener was removed', 'wan', 'listener', 'removed'],
-      ["with all of Quorate's own listeners", 'wan', 'packages'],
+      ['without a listener', 'lan'],
+      ['with a logger that prints nothing', 'lan', 'logger'],
+      ['after its listener was removed', 'lan', 'listener', 'removed'],
+      ["with all of Quorate's own listeners", 'lan', 'packages'],
       ['with a worker thread', 'datacenter'],
     ]) {
       it(`prints the error once and exits with 1, ${title}`, async () => {
         const replica = fail(...words)
         assert.deepEqual(await replica.ends(60_000), { code: 1, signal: null }, replica.output)
-        assert.equal(replica.stderr.match(/ERR_QUORATE_SETTINGS/g)?.length, 1, replica.output)
+        assert.equal(replica.stderr.match(/ERR_QUORATE_IDENTITY/g)?.length, 1, replica.output)
         assert.match(replica.stderr, /quorate error: the process exits/)
       })
     }
 
     it('leaves the exit to a listener, and still prints the error', async () => {
-      const replica = fail('wan', 'listener')
-      await replica.prints('survived ERR_QUORATE_SETTINGS')
+      const replica = fail('lan', 'listener')
+      await replica.prints('survived ERR_QUORATE_IDENTITY')
       replica.signal('SIGUSR2')
       assert.equal((await replica.ends()).code, 0, replica.output)
       assert.match(replica.stderr, /quorate error: this peer has stopped/)

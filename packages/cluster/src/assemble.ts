@@ -54,6 +54,7 @@ import { Inbox } from './routing/inbox.ts'
 import type { ClusterParts } from './routing/parts.ts'
 import { StepContext } from './routing/step-context.ts'
 import { WatchFeed } from './routing/watch-feed.ts'
+import { adoptionWarning } from './settings/adoption-warning.ts'
 import { CurrentSettings } from './settings/current-settings.ts'
 import { encodeSettings } from './settings/settings.ts'
 import { ExitNotices, LastFrames } from './shutdown/exit-notices.ts'
@@ -102,7 +103,6 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const machines = createMachines(ports, { ...options, timing }, own, limits, mayReplaceSession)
   const { state, bootstrap } = machines
   if (former !== undefined) state.continueFrom(former.state)
-  settings.isRestored = state.configuration !== undefined
 
   const localStatus = createLocalStatus(ports, options, expect)
   const base = { id, timing, ...machines, localStatus, context: new StepContext() }
@@ -168,6 +168,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     leaderWork,
     isObserver ? undefined : strandedWork(parts),
     options.bootstrap === undefined ? undefined : new NewcomerStatus(parts),
+    // An observer is expected to differ.
+    isObserver ? undefined : adoptionWarning(parts, own),
     lossDetector(parts),
     new StallWatch(parts),
     histories,
@@ -292,10 +294,10 @@ function createSettings(
   options: ClusterOptions,
 ): { own: Uint8Array; settings: CurrentSettings } {
   const { timing, algorithm = 'bully', voters = 5, limits = defaultLimits } = options
-  const { features: supported = features, adoptsSettings = options.bootstrap === 'auto' } = options
+  const { features: supported = features } = options
   const own = encodeSettings({ timing, limits, algorithm, voters, isDurable })
-  const rules = { supported, alwaysAdopts: adoptsSettings, isObserver: options.voter === false }
-  return { own, settings: new CurrentSettings({ id, own, timing, limits, ...rules }) }
+  const rules = { supported, isObserver: options.voter === false }
+  return { own, settings: new CurrentSettings({ id, timing, limits, ...rules }) }
 }
 
 function createLocalStatus(

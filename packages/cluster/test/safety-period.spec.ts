@@ -77,19 +77,13 @@ describe('the safety period', () => {
   it("comes from the cluster, also if only the peer's options have one", () => {
     const settings = new CurrentSettings({
       id: 'a',
-      own: encode(datacenterTiming),
       timing: datacenterTiming,
       limits: defaultLimits,
       supported: features,
-      alwaysAdopts: true,
       isObserver: false,
     })
     assert.equal(settings.maxSafetyPeriodMs, 5_000)
-    settings.review(
-      { foundingId: 'c', voters: ['a'], seats: 3, settings: encode(localTiming) },
-      [],
-      0,
-    )
+    settings.review({ foundingId: 'c', voters: ['a'], seats: 3, settings: encode(localTiming) })
     assert.deepEqual(settings.timing, localTiming)
     assert.equal(settings.maxSafetyPeriodMs, 3_000)
   })

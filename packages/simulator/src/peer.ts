@@ -357,8 +357,6 @@ export class SimulatedPeer {
         name: this.name,
         hostName: this.hostName,
         timing,
-        // Either preset may start the next automatic cluster, and an observer adopts it too.
-        ...(list !== undefined && plan.presets === 'mixed' && { adoptsSettings: true }),
         ...(!isEarlier && { features: futureFeatures }),
         voters: plan.voters,
         algorithm: plan.algorithm,

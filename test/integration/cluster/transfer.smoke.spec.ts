@@ -115,19 +115,21 @@ describe('priority and algorithm', function () {
     )
   })
 
-  it('a peer with a different algorithm is refused, and the error names both', async () => {
+  it('a peer with a different algorithm adopts that of the cluster, and its warning names both', async () => {
     const cluster = uniqueCluster('algorithm')
     const first = await createPeer({ cluster, bootstrap: { expect: 1 } })
     peers.push(first)
     await within('the first is ready', first.ready())
-    const other = await createPeer({ cluster, election: { algorithm: 'ring' } })
+    const warnings: string[] = []
+    const logger = {
+      ...console,
+      debug() {},
+      info() {},
+      warn: (one) => warnings.push(one.difference),
+    }
+    const other = await createPeer({ cluster, election: { algorithm: 'ring' }, logger })
     peers.push(other)
-    const fatal = new Promise<unknown>((resolve) => {
-      other.on('fatal', ({ error }) => resolve(error))
-    })
-    const error = await within('the other one is refused', fatal)
-    assert.ok(error instanceof QuorateError)
-    assert.equal(error.code, 'ERR_QUORATE_SETTINGS')
-    assert.match(error.message, /algorithm is ring here and bully in the cluster/)
+    await within('the other one is ready', other.ready())
+    assert.deepEqual(warnings.filter(Boolean), ['algorithm is ring here and bully in the cluster'])
   })
 })

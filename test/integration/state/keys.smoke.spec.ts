@@ -327,15 +327,18 @@ describe('limits that a cluster has agreed on', function () {
     assert.equal(await first.state.get('/a'), undefined)
   })
 
-  it('a peer with different limits is refused', async () => {
-    const other = await createPeer({ cluster, limits: { ...limits, storeBytes: 2_000 } })
+  it('a peer with different limits adopts those of the cluster, and warns', async () => {
+    const warnings: string[] = []
+    const logger = {
+      ...console,
+      debug() {},
+      info() {},
+      warn: (one) => warnings.push(one.difference),
+    }
+    const other = await createPeer({ cluster, limits: { ...limits, storeBytes: 2_000 }, logger })
     peers.push(other)
-    const fatal = new Promise<unknown>((resolve) => {
-      other.on('fatal', ({ error }) => resolve(error))
-    })
-    const error = await within('the other one is refused', fatal)
-    assert.ok(error instanceof QuorateError)
-    assert.equal(error.code, 'ERR_QUORATE_SETTINGS')
-    assert.match(error.message, /storeBytes is 2000 here and 1300 in the cluster/)
+    await within('the other one is ready', other.ready())
+    assert.equal(other.inspect().settings.limits.storeBytes, 1_300)
+    assert.deepEqual(warnings.filter(Boolean), ['storeBytes is 2000 here and 1300 in the cluster'])
   })
 })

@@ -4,7 +4,8 @@
  * when they hold nothing (`lossDetector`).
  *
  * - A peer that has seen members of a cluster, but sees none of its voters, does not bootstrap
- *   while one of those members may hold something. This lasts at most a safety period, because no
+ *   while one of those members may hold something. This lasts at most a safety period, the new or the old cluster's,
+ *   because no
  *   voter is left to extend a session. A member that has gone silent may only be cut off, and may
  *   consider its grants valid until then.
  * - Candidates that see each other first search for remaining members. They may find each other
@@ -43,8 +44,8 @@ export class RebootstrapGuard implements Guard {
   /** When to check the members again. */
   deadline: Instant | undefined
   readonly #options: RebootstrapGuardOptions
-  /** For each cluster without a live voter, until when its members may hold something. */
-  readonly #until = new Map<string, Instant>()
+  /** For each cluster without a live voter, since when and for how long its members may hold something. */
+  readonly #waits = new Map<string, { readonly since: Instant; readonly waitMs: number }>()
   /** The current search. Addresses contacted after `latest` are not waited for. */
   #search: { until: Instant; latest: Instant } | undefined
   /** Until when to wait for a discovery name to resolve. */
@@ -78,21 +79,24 @@ export class RebootstrapGuard implements Guard {
    */
   mayHold(members: readonly Member[], now: Instant): boolean {
     const held = this.#heldClusters(members)
-    for (const known of this.#until.keys()) if (!held.has(known)) this.#until.delete(known)
+    for (const known of this.#waits.keys()) if (!held.has(known)) this.#waits.delete(known)
+    let until = this.#searchesUntil(members, now)
     for (const clusterId of held) {
-      if (this.#until.has(clusterId)) continue
-      this.#until.set(clusterId, now + this.#waitMs(clusterId, members))
+      const { since = now, waitMs: knownMs = 0 } = this.#waits.get(clusterId) ?? {}
+      // The first member that this peer meets may have no log, and so announce no timeout.
+      const waitMs = Math.max(knownMs, this.#waitMs(clusterId, members))
+      this.#waits.set(clusterId, { since, waitMs })
+      until = Math.max(until, since + waitMs)
     }
-    const until = Math.max(this.#searchesUntil(members, now), ...this.#until.values())
     this.deadline = now < until ? until : undefined
     return this.deadline !== undefined
   }
 
-  /** A reconfigured cluster may have a session timeout above the period in this peer's options. */
+  /** The cluster may have a session timeout above the period in this peer's options. */
   #waitMs(clusterId: string, members: readonly Member[]): number {
     const timeouts = members
       .map(({ tags }) => decodeTags(tags))
-      .map((tags) => (tags.clusterId === clusterId ? (tags.reconfiguredTimeoutMs ?? 0) : 0))
+      .map((tags) => (tags.clusterId === clusterId ? (tags.maxTimeoutMs ?? 0) : 0))
     return Math.max(safetyPeriodOf(this.#options.timing), ...timeouts)
   }
 

@@ -39,7 +39,7 @@ export interface ClusterOptions {
   readonly looksAround?: boolean | undefined
   /** The application's initial metadata for this peer. */
   readonly metadata?: Uint8Array | undefined
-  /** Picks the voter that campaigns first. Must be the same on all peers. @default 'bully' */
+  /** Picks the voter that campaigns first. A cluster's own value wins. @default 'bully' */
   readonly algorithm?: Algorithm | undefined
   /** An integer from −100 to 100. Among voters with equal logs, the highest leads. @default 0 */
   readonly priority?: number | undefined
@@ -49,17 +49,12 @@ export interface ClusterOptions {
   readonly bootstrap?: { readonly expect: number } | 'auto' | undefined
   /** The target number of voters for a cluster that this peer bootstraps. @default 5 */
   readonly voters?: number | undefined
-  /** The limits on operations. Must be the same on all peers. @default `defaultLimits` */
+  /** The limits on operations. A cluster's own values win. @default `defaultLimits` */
   readonly limits?: Limits | undefined
   /** Higher limits for a cluster that this peer bootstraps. */
   readonly limitsPlan?: LimitsPlan | undefined
-  /** False for an observer, which never votes and adopts the cluster's settings. @default true */
+  /** False for an observer, which never votes. @default true */
   readonly voter?: boolean | undefined
-  /**
-   * Whether to adopt the cluster's timing, limits and algorithm even if it was never reconfigured.
-   * @default false
-   */
-  readonly adoptsSettings?: boolean | undefined
   /** The list of features of this peer's release. The simulator appends one. @default `features` */
   readonly features?: readonly string[] | undefined
   /** How much of the applied log is kept for peers that lag. @default 8,192 entries or 16 MiB */

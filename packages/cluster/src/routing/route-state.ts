@@ -58,10 +58,8 @@ export function routeState(
 
 /** Routes the verdict on the settings of a configuration in the log. */
 export function routeVerdict(context: StepContext, verdict: Verdict): void {
-  if (verdict.type === 'refused') context.push({ type: 'fatal', error: verdict.error })
-  if (verdict.type !== 'accepted') return
-  const { agreed, difference } = verdict
+  if (verdict.type === 'refused') return context.push({ type: 'fatal', error: verdict.error })
+  const { agreed } = verdict
   context.to('election', { type: 'settings', algorithm: agreed.algorithm })
   if (verdict.isRetimed) context.to('membership', { type: 'timing', timing: agreed.timing })
-  if (difference !== undefined) context.push({ type: 'settings-adopted', difference })
 }

@@ -1,10 +1,10 @@
 /**
  * The settings that a cluster agrees on at bootstrap and keeps in its log: timing, election
  * algorithm, limits, and whether its voters use disk storage. A peer with different timing,
- * algorithm or limits adopts the cluster's or does not take part; see `CurrentSettings`. One peer's lease must be shorter than every other peer's
- * stickiness, and a ring token that some peers do not forward never returns. Only the initial
- * voters must agree on the kind of storage: the voters determine what a cluster survives, and other
- * peers may use another kind.
+ * algorithm or limits adopts the cluster's, because one peer's lease must be shorter than every
+ * other peer's stickiness, and a ring token that some peers do not forward never returns. Only the
+ * initial voters must agree on the kind of storage: the voters determine what a cluster survives, and
+ * other peers may use another kind.
  */
 import type { Algorithm, BootstrapEffect } from '@quorate/election'
 import {
@@ -244,16 +244,6 @@ export function inheritedOf(settings: Uint8Array): readonly TermEnd[] {
 /** Describes how this peer's options differ from the cluster's; undefined if they do not. */
 export function optionsDifference(own: Uint8Array, others: Uint8Array): string | undefined {
   return settingsDifference(own, others, bootstrapOnly)
-}
-
-/** Returns an error if this peer's settings do not match the cluster's. */
-export function settingsRefusal(own: Uint8Array, others: Uint8Array): QuorateError | undefined {
-  const difference = optionsDifference(own, others)
-  if (difference === undefined) return undefined
-  const advice =
-    "start this peer with the cluster's values; to change timing or limits, first call " +
-    'peer.reconfigure() on a running peer'
-  return new QuorateError('ERR_QUORATE_SETTINGS', `${difference}; ${advice}`, { difference })
 }
 
 /** Describes the fields that differ, with both values; undefined if none do. */

@@ -65,8 +65,8 @@ export class LocalStatus {
   isLost = false
   /** About how long this peer's disk writes take; 0 if they are not slow. */
   slowSyncMs = 0
-  /** The longest session timeout that may be in use; 0 unless the cluster was reconfigured. */
-  reconfiguredTimeoutMs = 0
+  /** The longest session timeout or safety period that may be in use; 0 without a log. */
+  maxTimeoutMs = 0
   /** The log index at which this peer joined; 0 unless it is a newcomer or `notJoinedYet`. */
   joinedAt = 0
   /** This peer's part in broadcasts. */

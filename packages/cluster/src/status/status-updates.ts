@@ -1,10 +1,9 @@
 /** The components that keep `LocalStatus` current, and tell the other members about it. */
 
-import type { Instant } from '@quorate/kernel'
+import { type Instant, safetyPeriodOf } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { isReconfigured } from '../settings/current-settings.ts'
 import { decodeSettings } from '../settings/settings.ts'
 import { SyncTime } from './sync-time.ts'
 
@@ -59,9 +58,8 @@ export function statusPublisher({ timing, localStatus, context }: ClusterParts):
     },
     onConfiguration({ settings }) {
       const agreed = decodeSettings(settings)
-      update({
-        reconfiguredTimeoutMs: agreed && isReconfigured(agreed) ? agreed.maxSessionTimeoutMs : 0,
-      })
+      // A new cluster waits this long, whatever its own options say; see `RebootstrapGuard`.
+      update({ maxTimeoutMs: Math.max(agreed?.maxSessionTimeoutMs ?? 0, safetyPeriodOf(timing)) })
     },
     onStatus(members) {
       const conflict = localStatus.conflict(members)

@@ -51,8 +51,8 @@ export interface Tags {
   readonly hasPermits?: boolean
   /** Whether it never votes. */
   readonly isObserver?: boolean
-  /** The longest session timeout that may be in use; absent unless its cluster was reconfigured. */
-  readonly reconfiguredTimeoutMs?: number
+  /** The longest session timeout or safety period that may be in use; absent without a log. */
+  readonly maxTimeoutMs?: number
   /** The log index at which it recently joined an in-memory cluster, or `notJoinedYet`. */
   readonly joinedAt?: number
   /** Whether it has a `bootstrap` option. Set only with `joinedAt`. */
@@ -185,7 +185,7 @@ export function encodeTags(tags: Tags): Uint8Array {
     steadyLeader: tags.isSteadyLeader === true,
     hostDigest: tags.hostDigest ?? 0,
     unmetVoters: encodeDigests(unmetVoters.slice(0, maxUnmetVoters)),
-    reconfiguredTimeoutMs: Math.ceil(tags.reconfiguredTimeoutMs ?? 0),
+    maxTimeoutMs: Math.ceil(tags.maxTimeoutMs ?? 0),
   })
   if (bytes.length <= maxBytes) return bytes
   if (tags.release !== undefined) return encodeTags({ ...tags, release: undefined })
@@ -251,7 +251,7 @@ function read(bytes: Uint8Array): Tags {
       ...(wire.hostDigest > 0 && { hostDigest: wire.hostDigest }),
       ...(wire.unmetVoters.length > 0 && { unmetVoters: decodeDigests(wire.unmetVoters) }),
       ...(wire.observer && { isObserver: true }),
-      ...(wire.reconfiguredTimeoutMs > 0 && { reconfiguredTimeoutMs: wire.reconfiguredTimeoutMs }),
+      ...(wire.maxTimeoutMs > 0 && { maxTimeoutMs: wire.maxTimeoutMs }),
     }
   } catch {
     return none

@@ -13,7 +13,7 @@ import { changeSettings, encodeSettings } from '../../src/settings/settings.ts'
 describe('the current settings', () => {
   const given = { timing: lanTiming, limits: defaultLimits }
   const own = encodeSettings({ ...given, algorithm: 'bully', voters: 5, isDurable: false })
-  const rules = { supported: features, alwaysAdopts: true, isObserver: false }
+  const rules = { supported: features, isObserver: false }
 
   function clusterWith(feature: Feature): Configuration {
     const settings = changeSettings(own, { feature })
@@ -21,7 +21,7 @@ describe('the current settings', () => {
   }
 
   it("show the features of the cluster that replaced this peer's", () => {
-    const current = new CurrentSettings({ id: 'a', own, ...given, ...rules })
+    const current = new CurrentSettings({ id: 'a', ...given, ...rules })
     assert.deepEqual(current.view(clusterWith('reconfigure')).features, [
       ...baselineFeatures,
       'reconfigure',
@@ -35,7 +35,7 @@ describe('the current settings', () => {
   })
 
   it('stay the same object while nothing changes', () => {
-    const current = new CurrentSettings({ id: 'a', own, ...given, ...rules })
+    const current = new CurrentSettings({ id: 'a', ...given, ...rules })
     assert.equal(current.view(undefined), current.view(undefined))
     assert.equal(current.view(clusterWith('advance')), current.view(clusterWith('advance')))
   })

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { defaultLimits } from '@quorate/replicated-state'
-import { encodeSettings, limitsOf, settingsRefusal } from '../../src/settings/settings.ts'
+import { encodeSettings, limitsOf, optionsDifference } from '../../src/settings/settings.ts'
 import { Settings as WireSettings } from '../../src/wire/generated/frame.js'
 
 describe('settings of an old cluster', () => {
@@ -23,6 +23,6 @@ describe('settings of an old cluster', () => {
       voters: 3,
       isDurable: true,
     })
-    assert.equal(settingsRefusal(own, old)?.message, undefined)
+    assert.equal(optionsDifference(own, old), undefined)
   })
 })

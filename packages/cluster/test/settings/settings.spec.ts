@@ -5,7 +5,7 @@ import {
   bootstrapRefusal,
   encodeSettings,
   limitsOf,
-  settingsRefusal,
+  optionsDifference,
   votersHaveDisks,
 } from '../../src/settings/settings.ts'
 
@@ -37,22 +37,18 @@ describe('settings', () => {
   })
 
   it('a joining peer may use either kind of store', () => {
-    assert.equal(settingsRefusal(disk, memory), undefined)
-    assert.equal(settingsRefusal(memory, disk), undefined)
+    assert.equal(optionsDifference(disk, memory), undefined)
+    assert.equal(optionsDifference(memory, disk), undefined)
   })
 
-  it('a joining peer must have the same timing', () => {
-    const error = settingsRefusal(
+  it('a difference in timing names both values', () => {
+    const difference = optionsDifference(
       encodeSettings({ timing: wanTiming, algorithm: 'bully', voters: 5, isDurable: true }),
       memory,
     )
-    assert.equal(error?.code, 'ERR_QUORATE_SETTINGS')
     const { heartbeatMs } = wanTiming
-    assert.match(
-      String(error?.data.difference),
-      new RegExp(`^heartbeatMs is ${heartbeatMs} here and 50 in`),
-    )
-    assert.doesNotMatch(String(error?.data.difference), /store/)
+    assert.match(difference, new RegExp(`^heartbeatMs is ${heartbeatMs} here and 50 in`))
+    assert.doesNotMatch(difference, /store/)
   })
 
   const other = encodeSettings({
@@ -63,11 +59,10 @@ describe('settings', () => {
     limits: { ...defaultLimits, valueBytes: 77, storeBytes: 2 ** 32 - 1 },
   })
 
-  it('joining and bootstrapping peers must have the same limits', () => {
-    const error = settingsRefusal(other, disk)
-    assert.equal(error?.code, 'ERR_QUORATE_SETTINGS')
+  it('a difference in limits is named, and refuses a bootstrap', () => {
+    const difference = optionsDifference(other, disk)
     assert.match(
-      String(error?.data.difference),
+      difference,
       /^valueBytes is 77 here and 1048576 in the cluster, storeBytes is 4294967295 here/,
     )
     const refusal = { type: 'refused', reason: 'settings', peer: 'b', settings: other } as const

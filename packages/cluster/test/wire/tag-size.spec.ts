@@ -12,7 +12,7 @@ describe('the tags of a peer', () => {
       boot: 2 ** 27,
       slowSyncMs: 600_000,
       featureBits: 2 ** 20,
-      reconfiguredTimeoutMs: 3_600_000,
+      maxTimeoutMs: 3_600_000,
       messageBits: 31,
       joinedAt: 2 ** 41,
       stalled: [1, 2, 3, 4, 5, 6, 7, 8],

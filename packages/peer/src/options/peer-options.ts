@@ -284,9 +284,7 @@ export interface PeerOptions {
    * several sites. An object overrides individual values of `lan`.
    *
    * The option sets the timing of a new cluster; `peer.reconfigure` changes it later. A peer whose
-   * timing differs from its cluster's adopts the cluster's and warns, if it has `bootstrap: 'auto'`
-   * or the cluster was ever reconfigured. An observer adopts it without a warning. Any other peer
-   * stops with ERR_QUORATE_SETTINGS.
+   * timing differs from its cluster's adopts the cluster's and warns. An observer does not warn.
    * @default 'lan'
    */
   readonly timing?: 'local' | 'datacenter' | 'lan' | 'economy' | 'wan' | TimingOptions | undefined

@@ -11,8 +11,8 @@ import { type Feature, features } from '@quorate/replicated-state'
 /**
  * - `lan`: all peers start with that preset, and a reconfiguration changes single times.
  * - `datacenter`: all peers start with that preset, and a reconfiguration may change to another.
- * - `mixed`: an upgrade from `lan`. The first peers lack `futureFeature` until they restart, later automatic
- *   replicas have `datacenter` in their options, and a reconfiguration may change the preset or enable that feature.
+ * - `mixed`: an upgrade from `lan`. The first peers lack `futureFeature` until they restart, later replicas
+ *   and joiners have `datacenter` in their options, and a reconfiguration may change the preset or enable that feature.
  */
 export const presetMixes = ['lan', 'datacenter', 'mixed'] as const
 export type PresetMix = (typeof presetMixes)[number]
@@ -46,12 +46,13 @@ export function setupOf(
     readonly auto?: object | undefined
   },
   position: number,
+  hasBootstrap: boolean,
 ): PeerSetup {
   const { presets, timing, auto } = plan
   if (presets !== 'mixed') return { timing }
   if (position < earlierPeers) return { timing, isEarlier: true }
-  // With `expect`, a peer whose options differ from its cluster's would stop.
-  return { timing: auto === undefined ? timing : datacenterTiming }
+  // The initial voters of `expect` must have equal options.
+  return { timing: auto === undefined && hasBootstrap ? timing : datacenterTiming }
 }
 
 /**

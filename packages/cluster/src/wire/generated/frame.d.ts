@@ -110,7 +110,7 @@ export interface Tags {
     slowSyncMs: number;
     features: number;
     observer: boolean;
-    reconfiguredTimeoutMs: number;
+    maxTimeoutMs: number;
     auto: boolean;
     permits: boolean;
     joinedAt: number;

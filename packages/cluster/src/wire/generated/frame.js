@@ -727,9 +727,9 @@ export var Tags;
                     w.uint32(120);
                     w.bool(obj.observer);
                 }
-                if ((obj.reconfiguredTimeoutMs != null && obj.reconfiguredTimeoutMs !== 0)) {
+                if ((obj.maxTimeoutMs != null && obj.maxTimeoutMs !== 0)) {
                     w.uint32(128);
-                    w.uint32(obj.reconfiguredTimeoutMs);
+                    w.uint32(obj.maxTimeoutMs);
                 }
                 if ((obj.auto != null && obj.auto !== false)) {
                     w.uint32(160);
@@ -847,7 +847,7 @@ export var Tags;
                     slowSyncMs: 0,
                     features: 0,
                     observer: false,
-                    reconfiguredTimeoutMs: 0,
+                    maxTimeoutMs: 0,
                     auto: false,
                     permits: false,
                     joinedAt: 0,
@@ -938,7 +938,7 @@ export var Tags;
                             break;
                         }
                         case 16: {
-                            obj.reconfiguredTimeoutMs = reader.uint32();
+                            obj.maxTimeoutMs = reader.uint32();
                             break;
                         }
                         case 20: {
