@@ -273,7 +273,7 @@ export class Peer extends PeerEmitter {
    * Starts no new jobs on this peer, and waits for those in progress: `run` of a lock, scheduled
    * runs and queue handlers. They keep their locks meanwhile. The functions of elections, shards and
    * `whileLeading` get their signal at once. After `timeoutMs` the remaining signals abort, and the drain waits at
-   * most 5 s more. It also ends when the peer stops. Resolves with the jobs that it cut off.
+   * most 5 s more. A stop brings the deadline forward. Resolves with the jobs that it cut off.
    *
    * A drain cannot be undone, and does not stop the peer: call `stop()` next. A further call waits
    * for the same drain, and its `timeoutMs` can only bring the deadline forward.
@@ -294,8 +294,12 @@ export class Peer extends PeerEmitter {
    * Shuts down gracefully: closes the session, which releases what it held at once, notifies the
    * other peers, and stops. A peer with disk storage stays a voter for its restart; without storage
    * this is the same as `leave`. Without a majority it takes up to 6 s. A second call waits for the
-   * first. It does not wait for jobs; call `drain` before it. After a drain, a voter that the quorum
-   * needs stays while other peers drain, at most until the deadline of its own drain.
+   * first. After a drain, a voter that the quorum needs stays while other peers drain, at most until
+   * the deadline of its own drain.
+   *
+   * It first aborts the signals of running jobs, and waits up to 5 s for them. They keep their locks
+   * meanwhile. The time since a drain's deadline counts, and a call inside a job never waits. To let
+   * the jobs finish instead, call `drain` before it.
    */
   stop(): Promise<void> {
     const isRetired = retirements.get(this)?.() === true

@@ -9,7 +9,7 @@
 export { syncFile } from '@quorate/runtime'
 export { checkedPath, checkOptions, noOptions } from './arguments/operation-arguments.ts'
 export { given, isWhole, requireBoolean, requireFields, requireRule } from './arguments/rules.ts'
-export { detached, scoped } from './async/async-context.ts'
+export { detached } from './async/async-context.ts'
 export { maxTimerMs } from './async/max-timer.ts'
 export { realTimeKey } from './async/real-time-key.ts'
 export { unlessAborted } from './async/unless-aborted.ts'

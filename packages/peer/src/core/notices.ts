@@ -80,6 +80,8 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
       status.hasDiskSpace = notice.lack === undefined
       return announcer.storage(notice.lack)
     case 'left':
+      // A peer that the test kit has crashed waits for no job.
+      peer.jobs.stop()
       return peer.left.resolve()
     case 'fatal':
       return announcer.fatal(notice.error, () => stopAfterFatal(peer, notice.error))

@@ -8,7 +8,7 @@ import type { Logger } from '../reporting/logger.ts'
 export interface Jobs {
   /** Aborts when a drain begins. Start no job after that, and end those that run until told to. */
   readonly draining: AbortSignal
-  /** Aborts at the deadline of a drain. Abort the signals of the jobs that still run. */
+  /** Aborts at the deadline of a drain, or when a stop waits for a function. Abort the signals of the jobs that still run. */
   readonly drainDeadline: AbortSignal
   /**
    * Registers a job, which a drain awaits. Call the result when the job has ended and cleaned up. A
@@ -17,7 +17,8 @@ export interface Jobs {
   readonly begin: (description?: string) => () => void
   /**
    * Calls a job's function. Until it settles, the code that it starts counts as part of the job, and
-   * may therefore run locks during a drain. `holds` names what the function holds.
+   * may therefore run locks during a drain. `holds` names what the function holds, and makes a stop
+   * wait up to 5 s for the registered jobs.
    */
   readonly call: <Result>(fn: () => Result, holds?: readonly string[]) => Promise<Awaited<Result>>
   /** Lists the running functions of `call`, on any peer, that the calling code is part of. */

@@ -1,5 +1,6 @@
 /** Counts the jobs of one peer, and ends them in a drain. */
 import type { RealTime, RealTimer } from '../async/real-time.ts'
+import { stoppedError } from '../model/errors.ts'
 import type { Logger } from '../reporting/logger.ts'
 import { beforeStopKey } from './before-stop.ts'
 import { closingKey, withdrawalsKey } from './closing.ts'
@@ -10,10 +11,10 @@ import { type JobHazards, jobHazardsKey } from './job-hazards.ts'
 import type { Jobs } from './jobs.ts'
 
 /**
- * How long a drain waits after its deadline for the jobs to react. With the default deadline, a
+ * How long a stop, or a drain after its deadline, waits for the jobs to react. With the default deadline, a
  * shutdown then fits into the 30 s that Kubernetes allows by default.
  */
-const graceMs = 5_000
+export const graceMs = 5_000
 
 const maxJobsNamed = 10
 
@@ -32,7 +33,6 @@ export class RunningJobs implements Jobs {
   readonly isShared: boolean
   declare readonly [closingKey]: AbortSignal
   declare readonly [withdrawalsKey]: Set<Promise<void>>
-  readonly call = callJob
   readonly enclosing = enclosingCalls
   readonly #warn: (text: string) => void
   readonly #announceOtherWork: JobsOptions['announce']
@@ -40,6 +40,10 @@ export class RunningJobs implements Jobs {
   readonly #draining = new AbortController()
   readonly #deadline = new AbortController()
   readonly #running = new Set<{ readonly description: string }>()
+  /** What each running function holds. A recipe empties the list when the hold ends. */
+  readonly #holders = new Set<{ readonly holds: readonly string[] }>()
+  /** Set while a stop waits for the jobs. */
+  #awaited: PromiseWithResolvers<void> | undefined
   readonly #drained = Promise.withResolvers<Drained>()
   readonly #timers: RealTimer[] = []
   #interrupted: readonly string[] | undefined
@@ -98,6 +102,19 @@ export class RunningJobs implements Jobs {
     }
   }
 
+  readonly call = <Result>(
+    fn: () => Result,
+    holds?: readonly string[],
+  ): Promise<Awaited<Result>> => {
+    if (holds === undefined) return callJob(fn)
+    const holder = { holds }
+    this.#holders.add(holder)
+    const called = callJob(fn, holds)
+    const forget = () => this.#holders.delete(holder)
+    called.then(forget, forget)
+    return called
+  }
+
   /**
    * Makes the other peers wait for this one until the returned function is called, after the drain.
    * Requests and `afterDrain` are no jobs, because a framework's `close()` may await the drain.
@@ -131,7 +148,8 @@ export class RunningJobs implements Jobs {
     if (closing !== undefined) this.#after(this.leftMs, () => this.#onDeadline(closing.ms))
     const ms = this.#closing.signal.aborted ? timeoutMs : (timeoutMs ?? defaultDrainMs)
     if (ms !== undefined && !this.#isDrained) this.#after(ms, () => this.#onDeadline(ms))
-    if (ms !== undefined && (this.#limit === undefined || ms < this.leftMs)) {
+    const isEarlier = this.#limit === undefined || (ms ?? 0) < this.leftMs
+    if (ms !== undefined && isEarlier && !this.drainDeadline.aborted) {
       this.#limit = { at: this.time.dateNow() + ms, ms }
     }
     if (!this.#closing.signal.aborted && !this.#isStopped && this.#running.size > 0) {
@@ -145,13 +163,33 @@ export class RunningJobs implements Jobs {
     return this.#drained.promise
   }
 
+  /**
+   * Begins a stop: if a function still holds something, the drain's deadline is now. The result resolves
+   * when the jobs have ended, or a drain has given up on them. Undefined means nothing to wait for.
+   */
+  interrupt(): Promise<void> | undefined {
+    const hasWaited = this.#isDrained && this.drainDeadline.aborted
+    const isHolding = this.#holders.values().some(({ holds }) => holds.length > 0)
+    if (this.#isStopped || hasWaited || !isHolding) return undefined
+    this.#awaited = Promise.withResolvers()
+    this.#limit = undefined
+    this.#interrupted ??= this.#descriptions()
+    const reason = stoppedError()
+    this.#draining.abort(reason)
+    this.#deadline.abort(reason)
+    this.#finishIfIdle()
+    return this.#awaited.promise
+  }
+
   /** Ends a drain, because the peer's stop takes the locks from the jobs. */
   stop(): void {
     this.#isStopped = true
+    this.#awaited?.resolve()
     if (!this.draining.aborted || this.#isDrained) return
     if (this.#running.size > 0) {
       this.#limit = undefined
-      this.#warn(`the peer stopped during its drain, and cut off ${this.#named()}`)
+      const advice = 'await peer.drain() first, and make each job end when its signal aborts'
+      this.#warn(`the peer stopped, and cut off ${this.#named()}; ${advice}`)
     }
     this.#finish()
   }
@@ -180,6 +218,7 @@ export class RunningJobs implements Jobs {
 
   #finish(): void {
     this.#isDrained = true
+    this.#awaited?.resolve()
     if (!this.#isStopped && this.#otherWork === undefined) this.#announce?.(false)
     this.#announce = undefined
     for (const timer of this.#timers.splice(0)) this.time.clearTimeout(timer)

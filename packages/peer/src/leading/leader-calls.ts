@@ -3,11 +3,13 @@ import { maxLeaderWorkWaitMs } from '@quorate/cluster'
 import { QuorateError } from '@quorate/kernel'
 import { type AbortOptions, checkOptions } from '../arguments/operation-arguments.ts'
 import { requireRule } from '../arguments/rules.ts'
+import { detached } from '../async/async-context.ts'
 import { onAbort } from '../async/on-abort.ts'
 import { unlessAborted } from '../async/unless-aborted.ts'
 import { within } from '../async/within.ts'
 import type { PeerHost } from '../contract/peer-host.ts'
 import type { JobHazards } from '../jobs/job-hazards.ts'
+import type { JobCall } from '../jobs/jobs.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
 import { type LeaderFunction, LeaderLoop, type LoopPorts } from './leader-loop.ts'
@@ -98,13 +100,13 @@ export class LeaderCalls {
     })
   }
 
-  /** Ends all loops. Returns what a leader has to wait for before it hands over, if anything. */
-  stop(): Promise<unknown> | undefined {
+  /** Ends all loops. Returns what a leader must wait for before it hands over, besides the stop's `callers`. */
+  stop(callers: readonly JobCall[] = []): Promise<unknown> | undefined {
     this.#cancelRecheck?.()
     for (const loop of [...this.#loops]) loop.end(stoppedError())
     this.requests.abort(stoppedError())
     this.#stopped.resolve()
-    return this.#hasLeaderRole ? this.#callsEnded() : undefined
+    return this.#hasLeaderRole ? this.#callsEnded(callers) : undefined
   }
 
   async #run(fn: LeaderFunction, options: Options): Promise<never> {
@@ -133,7 +135,7 @@ export class LeaderCalls {
     // A loop that a job starts belongs to that job, and each shard may start one of the same name.
     if (jobs.isShared && jobs.enclosing().length === 0) this.#replaceWith(loop, name)
     this.#announce()
-    const ended = loop.run()
+    const ended = detached(() => loop.run())
     this.review()
     try {
       return await ended
@@ -195,10 +197,11 @@ export class LeaderCalls {
   }
 
   /** Resolves when each aborted call has returned or has had its time. Undefined if none runs. */
-  #callsEnded(): Promise<unknown> | undefined {
+  #callsEnded(except: readonly JobCall[] = []): Promise<unknown> | undefined {
     const { clock } = this.#ports.host
     const waits = [...this.#loops].flatMap(({ call }) => {
       if (!call?.isRunning || call.abortedAt === undefined) return []
+      if (except.some((job) => job === call.job)) return []
       return within(clock, call.abortedAt + maxLeaderWorkWaitMs - clock.now(), call.ended)
     })
     return waits.length > 0 ? Promise.all(waits) : undefined

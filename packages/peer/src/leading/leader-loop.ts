@@ -4,7 +4,7 @@ import { maxLeaderWorkWaitMs } from '@quorate/cluster'
 import type { Clock, Instant } from '@quorate/kernel'
 import { onAbort } from '../async/on-abort.ts'
 import type { RealTimer } from '../async/real-time.ts'
-import type { Jobs } from '../jobs/jobs.ts'
+import type { JobCall, Jobs } from '../jobs/jobs.ts'
 import type { Leadership } from '../status/leadership.ts'
 
 export type LeaderFunction = (leadership: Leadership) => unknown
@@ -22,6 +22,7 @@ interface Call {
   readonly ended: Promise<void>
   readonly unsubscribe: () => void
   isRunning: boolean
+  job?: JobCall | undefined
   abortedAt?: Instant
   cancelWarning?: () => void
 }
@@ -109,7 +110,10 @@ export class LeaderLoop {
     const startedAt = clock.now()
     this.call = call
     try {
-      await jobs.call(() => this.#fn(handleOf(leadership, signal)))
+      await jobs.call(() => {
+        call.job = jobs.enclosing().at(-1)
+        return this.#fn(handleOf(leadership, signal))
+      })
       if (!signal.aborted) this.#finished = leadership.signal
     } catch (error) {
       if (!signal.aborted) this.#backOff(error, leadership, clock.now() - startedAt)

@@ -24,8 +24,9 @@ export class Held implements AsyncDisposable {
    * A blocked event loop fires no signal, so check `isHeld` before a step that must not happen
    * twice.
    *
-   * In `run`, it also aborts at the deadline of a drain (ERR_QUORATE_DRAINING), and after
-   * `timeoutMs` (ERR_QUORATE_JOB_TIMEOUT). The resource then stays held until the function ends.
+   * In `run`, it also aborts at the deadline of a drain (ERR_QUORATE_DRAINING), at a stop
+   * (ERR_QUORATE_STOPPED), and after `timeoutMs` (ERR_QUORATE_JOB_TIMEOUT). The resource then stays
+   * held until the function ends, or at a shutdown for at most 5 s.
    */
   get signal(): AbortSignal {
     return this.#hold.signal
@@ -48,9 +49,9 @@ export class Held implements AsyncDisposable {
     await this.#hold.release(this.#path, options)
   }
 
-  /** @internal Sets the one listener for a loss. Unlike `signal`, it costs a holder nothing. */
-  onLost(listener: (() => void) | undefined): void {
-    this.#hold.onLost = listener
+  /** @internal Sets the one listener for the end. Unlike `signal`, it costs a holder nothing. */
+  onEnd(listener: Hold['onEnd']): void {
+    this.#hold.onEnd = listener
   }
 
   /** @internal Aborts the signal of a hold that has not ended, and keeps the resource. */

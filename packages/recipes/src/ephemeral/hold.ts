@@ -11,8 +11,8 @@ import { unlessAborted } from '../waiting/abort.ts'
 import type { Ticket } from './ticket.ts'
 
 export class Hold {
-  /** Called when the hold ends other than by a release. */
-  onLost: (() => void) | undefined
+  /** Called when the hold ends. `loss` is undefined for a release. */
+  onEnd: ((loss: { readonly reason: unknown } | undefined) => void) | undefined
   readonly #ticket: Ticket
   /** Whether the holder is deleting the key itself and does not know the outcome yet. */
   readonly #isFinishing: () => boolean
@@ -68,7 +68,7 @@ export class Hold {
 
   /** Ends the hold. Only the first reason is kept. */
   end(reason: unknown): void {
-    if (this.#reason === undefined) this.onLost?.()
+    if (this.#reason === undefined) this.onEnd?.({ reason })
     this.#end(() => reason)
   }
 
@@ -89,6 +89,8 @@ export class Hold {
    */
   async release(path: string, options: AbortOptions): Promise<void> {
     checkOptions(options)
+    // Reading `isHeld` first keeps a release from hiding a loss during a pause.
+    if (this.onEnd !== undefined && this.isHeld) this.onEnd(undefined)
     this.#end(() => releasedError(path))
     await unlessAborted(this.#settled(), options.signal)
   }

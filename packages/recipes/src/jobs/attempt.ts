@@ -4,7 +4,7 @@
  * the kind of job. The recipe acquires the grant, records the outcome and decides about a retry.
  */
 import { type Jobs, onAbort, QuorateError, type RealTimer } from '@quorate/peer'
-import { type JobKind, type JobPolicy, policies } from './policy.ts'
+import { type JobKind, type JobPolicy, policies, titleOf } from './policy.ts'
 
 /** Why a function must end early. `error` is the reason of its signal. */
 export interface Interruption {
@@ -37,7 +37,7 @@ export interface AttemptOptions {
   readonly name: string
   readonly jobs: Pick<Jobs, 'call' | 'time'>
   readonly grant: JobGrant
-  /** What the function holds, for `jobs.call`. */
+  /** What the function holds besides its grant, for `jobs.call`. */
   readonly holds?: readonly string[] | undefined
   readonly timeoutMs?: number | undefined
   /** The clock for the duration. @default jobs.time.dateNow */
@@ -92,8 +92,9 @@ export function startAttempt<Result>(
   options: AttemptOptions,
   fn: (attempt: RunningAttempt) => Result,
 ): StartedAttempt<Awaited<Result>> {
+  const { kind, name, jobs, holds = [] } = options
   return new Attempt<Awaited<Result>>(options).start((attempt) =>
-    options.jobs.call(() => fn(attempt), options.holds),
+    jobs.call(() => fn(attempt), [titleOf(kind, name), ...holds]),
   )
 }
 

@@ -1,5 +1,6 @@
 /** Runs work that goes on until it is told to stop, as elections and shards do. */
 import type { AbortOptions } from '@quorate/peer'
+import { detached } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../arguments.ts'
 import { stoppedError } from '../errors.ts'
 import { isRefusal } from '../keys/outcomes.ts'
@@ -49,7 +50,7 @@ async function runAsJob<Result>(job: BackgroundJob<Result>): Promise<Result> {
     return await work(signal)
   }
   try {
-    return await workInTurn().finally(end).finally(registration.release)
+    return await detached(workInTurn).finally(end).finally(registration.release)
   } catch (error) {
     const isRetired = [jobs.draining, registration.replaced].some(
       (one) => one?.aborted && error === one.reason,

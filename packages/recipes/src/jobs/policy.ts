@@ -28,7 +28,7 @@ export interface JobPolicy {
   /** How long an interrupted function may go on before it is overdue. Undefined means no limit. */
   readonly graceMs: number | undefined
   /** The delay after the first failure, unless an option sets it, and the limit of its doubling. */
-  readonly backoff: Doubling | undefined
+  readonly backoff: Doubling
   /** The pause between two limited warnings on one topic. */
   readonly warningPause: Doubling | undefined
   /** The start of each warning. */
@@ -95,8 +95,8 @@ export const policies = {
     signalAfterEnd: 'follows-grant',
     timeout: undefined,
     graceMs: undefined,
-    // An error goes to the caller of `run`, and a new campaign follows an interruption at once.
-    backoff: undefined,
+    // Only an error delays the next campaign.
+    backoff: { firstMs: 100, maxMs: 30_000 },
     warningPause: undefined,
     prefix: (name) => `election ${name}`,
   },

@@ -23,8 +23,8 @@ export interface LeaderElection {
   campaign: (options?: AbortOptions) => Promise<Leadership>
   /**
    * Calls `fn` whenever this peer leads. After a loss, it waits for `fn` to end and campaigns
-   * again. If `fn` ends while this peer still leads, it resigns, and returns or throws what `fn`
-   * did.
+   * again. If `fn` throws, it warns, resigns, and campaigns again after a delay that doubles from
+   * 100 ms to 30 s. If `fn` returns while this peer still leads, it resigns, and returns the result.
    *
    * An abort of `signal` or a stop of the peer aborts the signal that `fn` was given. When `fn` has
    * ended, the call rejects with the signal's reason or ERR_QUORATE_STOPPED. These two rejections

@@ -14,15 +14,13 @@ export interface WaitLimit extends AbortOptions {
   readonly waitMs?: number | undefined
 }
 
-export interface WorkLimit extends AbortOptions {
+export interface Limits extends WaitLimit {
   /**
    * Aborts the holder's signal with ERR_QUORATE_JOB_TIMEOUT this many milliseconds after the function
    * began. The resource stays held until the function ends. @default no limit
    */
   readonly timeoutMs?: number | undefined
 }
-
-export type Limits = WaitLimit & WorkLimit
 
 export type LimitName = 'waitMs' | 'timeoutMs'
 
@@ -35,6 +33,8 @@ export interface Resource {
   readonly labels: readonly string[]
   /** Reads a holder of each part from this replica. */
   readonly holders: () => readonly QueueEntry[]
+  /** Whether a contender in this replica would block a new caller. */
+  readonly isBusy: () => boolean
 }
 
 export function labelOf({ labels }: Resource): string {
@@ -73,13 +73,25 @@ export function limitWait(
 
 function waitTimeoutError(resource: Resource, waitMs: number): QuorateError {
   const text = `${labelOf(resource)} was not acquired within ${waitMs} ms: ${obstacleTo(resource)}`
+  return waitError(resource, waitMs, text)
+}
+
+export function waitError(
+  { name }: Resource,
+  waitMs: number,
+  text: string,
+  options?: ErrorOptions,
+): QuorateError {
   const outcome = 'not-applied'
-  const data = { name: resource.name, waitMs, outcome }
-  return Object.assign(new QuorateError('ERR_QUORATE_WAIT_TIMEOUT', text, data), { outcome })
+  const data = { name, waitMs, outcome }
+  return Object.assign(new QuorateError('ERR_QUORATE_WAIT_TIMEOUT', text, data, options), {
+    outcome,
+  })
 }
 
 function obstacleTo({ peer, holders }: Resource): string {
-  if (peer.state.session.status === 'closed') return 'this peer is stopping; use another replica'
+  if (peer.state.session.status === 'closed' || jobsOf(peer).drainDeadline.aborted)
+    return 'this peer is stopping; use another replica'
   // An application's wrapper of a peer may lack it.
   const { quorum } = peer as Partial<Pick<Peer, 'quorum'>>
   if (quorum?.isAvailable === false) {
@@ -97,4 +109,17 @@ function obstacleTo({ peer, holders }: Resource): string {
 export function workTimeoutError(resource: Resource, timeoutMs: number): QuorateError {
   const text = `the function that holds ${labelOf(resource)} exceeded its timeout of ${timeoutMs} ms`
   return new QuorateError('ERR_QUORATE_JOB_TIMEOUT', text, { name: resource.name, timeoutMs })
+}
+
+/** The result is not enumerable, so that a logger does not print it. */
+export function lockLostError(resource: Resource, result: unknown, cause: unknown): QuorateError {
+  const text = `${labelOf(resource)} was lost before its function returned, so another holder may have worked beside it; check or repeat that work`
+  const outcome = 'unknown'
+  const error = new QuorateError(
+    'ERR_QUORATE_LOCK_LOST',
+    text,
+    { name: resource.name, outcome },
+    { cause },
+  )
+  return Object.defineProperty(Object.assign(error, { outcome }), 'result', { value: result })
 }

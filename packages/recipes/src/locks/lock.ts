@@ -11,7 +11,7 @@
  * resource must compare fencing tokens.
  *
  * The lock is not reentrant: a second `acquire` waits for the first. Pass the handle on instead.
- * Inside `run`, such a wait causes a warning.
+ * Inside `run`, such a wait is rejected after a second.
  */
 
 import type { AbortOptions } from '@quorate/peer'
@@ -19,19 +19,13 @@ import { requireRule } from '@quorate/peer/stateless'
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
-import {
-  checkLimits,
-  type Limits,
-  limitWait,
-  type Resource,
-  type WaitLimit,
-  type WorkLimit,
-} from './limits.ts'
+import { checkLimits, type Limits, limitWait, type Resource, type WaitLimit } from './limits.ts'
 import { lockFolders } from './lock-folders.ts'
+import { isNestedRefusal, limitIfNested } from './nesting.ts'
 import type { QueueEntry } from './queue-entry.ts'
 import { queueRule } from './queue-rule.ts'
 import { lockRules } from './rules.ts'
-import { runHolding, warnIfNested } from './run.ts'
+import { runHolding } from './run.ts'
 import { type ForceReleaseOptions, WaitQueue } from './wait-queue.ts'
 
 /** A resource that can be acquired in one mode. */
@@ -41,21 +35,26 @@ export interface Acquirable {
    * key that could block others. A waiter that loses its session rejoins the end of the queue in
    * the next session.
    *
-   * @throws QuorateError ERR_QUORATE_WAIT_TIMEOUT after `waitMs`, ERR_QUORATE_FORCE_RELEASED when an
-   * operator removed it from the queue, ERR_QUORATE_STOPPED when the peer stops,
-   * ERR_QUORATE_OVERLOADED when too many operations wait.
+   * @throws QuorateError ERR_QUORATE_WAIT_TIMEOUT after `waitMs`, or without it after 1 s inside a
+   * `run` of the same lock; ERR_QUORATE_FORCE_RELEASED when an operator removed it from the queue;
+   * ERR_QUORATE_STOPPED when the peer stops; ERR_QUORATE_OVERLOADED when too many operations wait.
    */
   acquire: (options?: WaitLimit) => Promise<Held>
-  /** Returns undefined, and leaves no key, if a holder or an earlier waiter blocks the caller. */
-  tryAcquire: (options?: AbortOptions) => Promise<Held | undefined>
+  /**
+   * Returns undefined, and leaves no key, if a holder or an earlier waiter blocks the caller. It waits
+   * only for the quorum, which `waitMs` limits.
+   */
+  tryAcquire: (options?: WaitLimit) => Promise<Held | undefined>
   /**
    * Acquires, calls `fn`, releases, and returns or throws what `fn` did. `signal` cancels only the
    * wait for the resource. A loss cannot stop `fn`: it aborts `held.signal`, which `fn` should pass
-   * on to its work. `peer.drain()` waits for `fn`.
+   * on to its work. A drain or a stop waits for `fn`.
    *
-   * With `waitMs` or `timeoutMs`, the outcome `not-applied` means that `fn` did not begin. A
-   * QuorateError that `fn` throws with that outcome becomes `unknown`.
+   * The outcome `not-applied` means that `fn` did not begin. A QuorateError that `fn` throws with that
+   * outcome becomes `unknown`.
    *
+   * @throws QuorateError ERR_QUORATE_LOCK_LOST if `fn` returned after a loss. The error's `result` has
+   * what it returned.
    * @throws QuorateError ERR_QUORATE_DRAINING if a drain begins before `fn` does, unless the caller
    * is part of a job in progress. Its `outcome` is then `not-applied`, and `unknown` if `fn` began and
    * the drain aborted it. That rejection never counts as unhandled.
@@ -64,7 +63,7 @@ export interface Acquirable {
   /** Like `run`, but returns undefined without calling `fn` where `tryAcquire` would. */
   tryRun: <Result>(
     fn: (held: Held) => Result,
-    options?: WorkLimit,
+    options?: Limits,
   ) => Promise<Awaited<Result> | undefined>
 }
 
@@ -106,38 +105,53 @@ export function lock(
 }
 
 export function acquirable(
-  { peer, name, labels }: Omit<Resource, 'holders'>,
+  named: Omit<Resource, 'holders' | 'isBusy'>,
   waitQueue: WaitQueue,
   mode: string,
 ): Acquirable {
-  const resource = { peer, name, labels, holders: () => waitQueue.localHolders() }
-  const acquire = (options: AbortOptions, cutOff?: AbortSignal) =>
-    warnIfNested(resource, waitQueue.acquire(mode, options, cutOff))
-  const tryAcquire = (options: AbortOptions, cutOff?: AbortSignal) =>
-    waitQueue.tryAcquire(mode, options, cutOff)
+  const resource = {
+    ...named,
+    holders: () => waitQueue.localHolders(),
+    isBusy: () => waitQueue.isBusy(mode),
+  }
+  const acquire = ({ signal, waitMs }: WaitLimit, cutOff?: AbortSignal) =>
+    limitIfNested(resource, {
+      signal,
+      // Another holder of a semaphore can free a permit.
+      mayEnd: waitMs !== undefined || mode === 'permit',
+      start: (signal) => waitQueue.acquire(mode, { signal }, cutOff),
+    })
+  const tryAcquire = ({ signal }: WaitLimit, cutOff?: AbortSignal) =>
+    waitQueue.tryAcquire(mode, { signal }, cutOff)
+  const within = async <Taken>(
+    options: WaitLimit,
+    take: (options: WaitLimit) => Promise<Taken>,
+  ) => {
+    checkLimits(options, ['waitMs'])
+    const { waitMs } = options
+    if (waitMs === undefined) return await take(options)
+    const { signal, release } = limitWait(resource, options, waitMs)
+    return await take({ signal, waitMs }).finally(release)
+  }
   return {
-    async acquire(options = {}, ...extra: unknown[]) {
-      checkNoMore('acquire(options)', extra, peer)
-      checkLimits(options, ['waitMs'])
-      if (options.waitMs === undefined) return await acquire({ signal: options.signal })
-      const { signal, release } = limitWait(resource, options, options.waitMs)
-      return await acquire({ signal }).finally(release)
+    acquire(options = {}, ...extra: unknown[]) {
+      const acquiring: Promise<Held> = (async () => {
+        checkNoMore('acquire(options)', extra, named.peer)
+        return await within(options, acquire)
+      })().catch((error) => {
+        if (isNestedRefusal(error)) acquiring.catch(() => {})
+        throw error
+      })
+      return acquiring
     },
     async tryAcquire(options = {}, ...extra: unknown[]) {
-      checkNoMore('tryAcquire(options)', extra, peer)
-      return await tryAcquire(options)
+      checkNoMore('tryAcquire(options)', extra, named.peer)
+      return await within(options, tryAcquire)
     },
     // `acquire` never finds the resource busy, so the result is that of `fn`.
     run: <Result>(fn: (held: Held) => Result, options: Limits = {}) =>
-      runHolding({
-        resource,
-        take: acquire,
-        fn,
-        options,
-        limits: ['waitMs', 'timeoutMs'],
-      }) as Promise<Awaited<Result>>,
-    tryRun: (fn, options = {}) =>
-      runHolding({ resource, take: tryAcquire, fn, options, limits: ['timeoutMs'] }),
+      runHolding({ resource, take: acquire, fn, options }) as Promise<Awaited<Result>>,
+    tryRun: (fn, options = {}) => runHolding({ resource, take: tryAcquire, fn, options }),
   }
 }
 

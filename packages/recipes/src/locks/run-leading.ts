@@ -4,11 +4,12 @@ import { type AbortOptions, onAbort } from '@quorate/peer'
 import type { RecipePeer } from '../arguments.ts'
 import { type Interruption, isFailureToStop, type JobGrant, startAttempt } from '../jobs/attempt.ts'
 import { runInBackground } from '../jobs/background.ts'
-import { titleOf } from '../jobs/policy.ts'
+import { backoffAfter } from '../jobs/backoff.ts'
+import { policies, titleOf } from '../jobs/policy.ts'
 import { JobReporter } from '../jobs/reporter.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
 import { jobsOf } from '../peer/jobs.ts'
-import { pause } from '../waiting/pause.ts'
+import { pause, pauseOn } from '../waiting/pause.ts'
 import { textOf } from '../warning.ts'
 import { type Leadership, withSignal } from './leadership.ts'
 import { settleRelease } from './run.ts'
@@ -36,7 +37,10 @@ async function leadUntilDone<Result>(
 ): Promise<Awaited<Result>> {
   const { peer, name } = candidate
   const reporter = new JobReporter(peer, 'election', name)
-  for (;;) {
+  const jobs = jobsOf(peer)
+  const { backoff } = policies.election
+  for (let failures = 0; ; ) {
+    let delayMs = 0
     const leadership = await elected(candidate, reporter, signal)
     const interrupt = new AbortController()
     const unsubscribe = onAbort(signal, () => interrupt.abort(signal.reason))
@@ -44,16 +48,22 @@ async function leadUntilDone<Result>(
     const grant = grantOf(given, signal)
     try {
       if (grant.check() !== undefined) continue
-      const options = { kind: 'election', name, jobs: jobsOf(peer), grant } as const
+      const options = { kind: 'election', name, jobs, grant } as const
       const end = await startAttempt(options, () => fn(given)).ended
       if (end.cause === 'returned') return end.value
-      if (end.cause === 'threw') throw end.error
-      if (isFailureToStop(end, given.signal.reason)) {
+      // A call that outlasted the longest delay ends a series of failures.
+      if (end.durationMs >= backoff.maxMs) failures = 0
+      if (end.cause === 'threw') {
+        delayMs = backoffAfter(++failures, backoff)
+        const next = `this peer resigns, and campaigns again in ${delayMs} ms`
+        reporter.warn(`, the function failed; ${next}`, end.thrown)
+      } else if (isFailureToStop(end, given.signal.reason)) {
         reporter.warn(', the function failed after it was told to stop', end.thrown)
       }
     } finally {
       await settleRelease(peer, leadership.resign()).finally(unsubscribe)
     }
+    if (delayMs > 0) await pauseOn(jobs.time, delayMs, signal)
   }
 }
 

@@ -1,12 +1,12 @@
 /** Runs a function while a resource is held, and releases the resource however the function ends. */
 
-import { type AbortOptions, type Jobs, type RealTimer, realTime } from '@quorate/peer'
+import type { Jobs, RealTimer } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { withBegunOutcome } from '../jobs/run-outcome.ts'
 import { isRefusal } from '../keys/outcomes.ts'
-import { refuseIfStopped } from '../peer/end-of-peer.ts'
+import { endOfPeer, refuseIfStopped } from '../peer/end-of-peer.ts'
 import { hazardsOf, jobsOf } from '../peer/jobs.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { pause } from '../waiting/pause.ts'
@@ -17,23 +17,21 @@ import {
   type Limits,
   labelOf,
   limitWait,
+  lockLostError,
   type Resource,
+  type WaitLimit,
   workTimeoutError,
 } from './limits.ts'
+import { holdsOf, isNestedRefusal } from './nesting.ts'
 
 /** One call to `run` or `tryRun`. */
 interface Run<Result> {
   readonly resource: Resource
   /** Resolves with undefined if the resource is busy. `cutOff` aborts the signal of the result. */
-  readonly take: (options: AbortOptions, cutOff: AbortSignal) => Promise<Held | undefined>
+  readonly take: (options: WaitLimit, cutOff: AbortSignal) => Promise<Held | undefined>
   readonly fn: (held: Held) => Result
   readonly options: Limits
-  /** The limits that the call takes. */
-  readonly limits: readonly LimitName[]
 }
-
-/** A function may start a run that it does not await, so a nested wait gets time to end by itself. */
-const nestedWaitMs = 1_000
 
 /** How long a function may take to end once its resource is lost or its time is over. */
 const lateMs = 5_000
@@ -51,15 +49,15 @@ export function runHolding<Result>(run: Run<Result>): Promise<Awaited<Result> | 
   const progress = { hasBegun: false }
   const running: Promise<Awaited<Result> | undefined> = runAsJob(run, progress).catch(
     async (error) => {
-      if (isOfDrain(error)) {
+      if (isOfShutdown(error, run.resource.peer)) {
         // An orderly shutdown must not crash an application that started the run in the background.
         running.catch(() => {})
         // A caller that retries at once would otherwise block the event loop, and so the drain.
         await pause(0)
       }
-      if (!progress.hasBegun) throw error
-      const { waitMs, timeoutMs } = run.options
-      throw withBegunOutcome(error, (waitMs ?? timeoutMs) !== undefined)
+      if (progress.hasBegun) throw withBegunOutcome(error)
+      if (isNestedRefusal(error)) running.catch(() => {})
+      throw error
     },
   )
   return running
@@ -70,19 +68,19 @@ async function runAsJob<Result>(
   progress: { hasBegun: boolean },
 ): Promise<Awaited<Result> | undefined> {
   const { resource, take, fn, options } = run
-  checkRun(fn, options, run.limits)
+  checkRun(fn, options, ['waitMs', 'timeoutMs'])
   const jobs = jobsOf(resource.peer)
   const refusal = refusalOf(jobs)
   const { waitMs } = options
   const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
   const ofCaller = (limited ?? options).signal
-  if (refusal.aborted) await refuseIfStopped(resource.peer, ofCaller).finally(limited?.release)
-  refusal.throwIfAborted()
-  const end = jobs.begin(labelOf(resource))
+  const end = refusal.aborted ? undefined : jobs.begin(labelOf(resource))
   const { signal, release } = eitherSignal(ofCaller, refusal)
   try {
+    if (refusal.aborted) await refuseIfStopped(resource.peer, ofCaller)
+    refusal.throwIfAborted()
     for (;;) {
-      const held = await take({ signal }, jobs.drainDeadline)
+      const held = await take({ signal, waitMs }, jobs.drainDeadline)
       if (held === undefined) return undefined
       try {
         refusal.throwIfAborted()
@@ -95,14 +93,24 @@ async function runAsJob<Result>(
         await settleRelease(resource.peer, held.release())
       }
     }
+  } catch (error) {
+    end?.()
+    // An uncaught error would end the process under the functions that the stop waits for.
+    const isStopping = isRefusal(error, 'ERR_QUORATE_STOPPED') && error === refusal.reason
+    if (isStopping && !progress.hasBegun && jobs.enclosing().length === 0)
+      await endOfPeer(resource.peer, ofCaller)
+    throw error
   } finally {
     release()
     limited?.release()
-    end()
+    end?.()
   }
 }
 
-/** Applies `timeoutMs`. Warns if the function goes on after that, or beside the next holder. */
+/**
+ * Applies `timeoutMs`, and rejects if the resource was lost before the function returned. Warns if the
+ * function goes on after its timeout, or beside the next holder.
+ */
 async function callHolder<Result>(
   { resource, fn, options: { timeoutMs } }: Run<Result>,
   held: Held,
@@ -114,7 +122,12 @@ async function callHolder<Result>(
     timers.push(jobs.time.setTimeout(callback, ms).unref())
   const warnOfFunction = (what: string) =>
     warn(peer, `${labelOf(resource)} ${what}; make it end when its signal aborts`)
-  held.onLost(() => {
+  const holds = holdsOf(resource)
+  let loss: { readonly reason: unknown } | undefined
+  held.onEnd((lost) => {
+    holds.length = 0
+    loss = lost
+    if (lost === undefined) return
     const what = `was lost ${lateMs} ms ago, but its function still runs, perhaps beside the next holder`
     after(lateMs, () => warnOfFunction(what))
   })
@@ -128,10 +141,13 @@ async function callHolder<Result>(
   }
   const endNote = hazardsOf(jobs)?.noteJob?.()
   try {
-    return await jobs.call(() => fn(held), holdsOf(resource))
+    const result = await jobs.call(() => fn(held), holds)
+    // Reading `isHeld` finds a loss during a pause, which no signal has reported yet.
+    if (held.isHeld || loss === undefined) return result
+    throw lockLostError(resource, result, loss.reason)
   } finally {
     endNote?.()
-    held.onLost(undefined)
+    held.onEnd(undefined)
     for (const timer of timers) jobs.time.clearTimeout(timer)
   }
 }
@@ -142,35 +158,13 @@ function refusalOf(jobs: Jobs): AbortSignal {
 }
 
 /** Node's calls wrap the reason of a signal as their error's `cause`. */
-function isOfDrain(error: unknown): boolean {
-  const cause = error instanceof Error ? error.cause : undefined
-  return [error, cause].some((one) => isRefusal(one, 'ERR_QUORATE_DRAINING'))
-}
-
-/** A name means the same resource on all peers of one cluster. */
-function holdsOf({ peer, labels }: Resource): string[] {
-  const { cluster } = peer.state.cursor
-  return labels.map((label) => `${cluster}/${label}`)
-}
-
-/** Warns if `wait` lasts while the caller is part of a function that holds the same resource. */
-export function warnIfNested(resource: Resource, wait: Promise<Held>): Promise<Held> {
-  const { peer, labels } = resource
-  const calls = jobsOf(peer).enclosing()
-  if (calls.length === 0) return wait
-  const wanted = holdsOf(resource)
-  const isHeldAround = (key: string) =>
-    calls.some(({ isRunning, holds }) => isRunning && holds.includes(key))
-  if (!wanted.some(isHeldAround)) return wait
-  // The stack shows the application's nested call.
-  const err = new Error('the nested call')
-  const timer = realTime.setTimeout(() => {
-    const label = labels[wanted.findIndex(isHeldAround)]
-    if (label === undefined) return
-    const problem = `a function that holds ${label} waits for it again, and may wait for ever`
-    warn(peer, `${problem}; it is not reentrant, so pass the handle to the inner function`, { err })
-  }, nestedWaitMs)
-  return wait.finally(() => realTime.clearTimeout(timer))
+function isOfShutdown(error: unknown, peer: RecipePeer): boolean {
+  if (isRefusal(error, 'ERR_QUORATE_LOCK_LOST') && peer.state.session.status === 'closed')
+    return true
+  const { reason } = jobsOf(peer).drainDeadline
+  return [error, error instanceof Error ? error.cause : undefined].some(
+    (one) => isRefusal(one, 'ERR_QUORATE_DRAINING') || (reason !== undefined && one === reason),
+  )
 }
 
 /** Waits for a release, whose failure must not replace the outcome of the function. */

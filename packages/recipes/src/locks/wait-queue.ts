@@ -139,6 +139,11 @@ export class WaitQueue {
     return this.#awaitedFolders.flatMap((folder) => this.localHolder(folder) ?? [])
   }
 
+  /** Whether this replica shows a contender that would block a new one, in the folders of the latest wait. */
+  isBusy(mode: string): boolean {
+    return this.#awaited({ folders: this.#awaitedFolders, mode, signal: undefined }).length > 0
+  }
+
   /** Removes the keys of other contenders and returns their entries. */
   async forceRelease(options: ForceReleaseOptions): Promise<QueueEntry[]> {
     checkOptions(options, 'entry')

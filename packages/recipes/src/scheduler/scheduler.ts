@@ -14,6 +14,7 @@ import {
   onAbort,
   type QuorateError,
 } from '@quorate/peer'
+import { detached } from '@quorate/peer/stateless'
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
 import type { Held } from '../ephemeral/held.ts'
 import { releasedError } from '../errors.ts'
@@ -141,7 +142,7 @@ class RunningScheduler implements Scheduler {
       replaced: registration.replaced,
       beginJob: sharedJob(jobs, title),
     }
-    this.#ended = this.#keep().finally(() => {
+    this.#ended = detached(() => this.#keep()).finally(() => {
       for (const { release } of [leaving, ending, registration]) release()
     })
   }

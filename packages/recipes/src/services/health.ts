@@ -4,7 +4,7 @@
  */
 
 import { realTime } from '@quorate/peer'
-import { maxTimerMs, requireFields, requireRule, scoped } from '@quorate/peer/stateless'
+import { detached, maxTimerMs, requireFields, requireRule } from '@quorate/peer/stateless'
 import { unlessAborted } from '../waiting/abort.ts'
 import { pause } from '../waiting/pause.ts'
 import { type LoggingPeer, warn } from '../warning.ts'
@@ -87,7 +87,7 @@ export class Health {
   }
 
   async #ask(signal: AbortSignal): Promise<boolean> {
-    const answer = await scoped(() => this.#options.check(signal))
+    const answer = await detached(() => this.#options.check(signal))
     requireRule('the result of health.check', answer, typeof answer === 'boolean', 'true or false')
     return answer
   }

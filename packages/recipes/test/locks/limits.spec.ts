@@ -80,6 +80,25 @@ describe('the limits of a lock', function () {
       await cluster.until('no key is left', () => tickets() === 0)
     })
 
+    it(`tries ${label} for at most waitMs without a quorum, and never waits for a holder`, async () => {
+      const tries = (waitMs) => [
+        () => of(peer).tryRun(assert.fail, { waitMs }),
+        () => of(peer).tryAcquire({ waitMs }),
+      ]
+      const held = await done(of(other).acquire())
+      for (const call of tries(60_000)) assert.equal(await done(call()), undefined)
+      await done(held.release())
+      cluster.isolate(cluster.members[0])
+      for (const call of tries(700)) {
+        const { error, ms } = await failure(call())
+        assert.throws(() => assert.fail(error), waitTimeout('not-applied', /no quorum/))
+        assert.ok(ms >= 700 && ms < 750, `${ms} ms`)
+      }
+      cluster.rejoin(cluster.members[0])
+      assert.equal(await done(of(peer).tryRun(() => 'ran', { waitMs: 20_000 })), 'ran')
+      await cluster.until('no key is left', () => tickets() === 0)
+    })
+
     it(`keeps ${label} after the timeout until the function ends, and keeps its result`, async () => {
       const work = Promise.withResolvers()
       let held: Held
@@ -168,13 +187,14 @@ describe('the limits of a lock', function () {
     const a = lock(peer, 'a')
     const calls = [
       () => a.acquire({ timeoutMs: 5 }),
-      () => a.tryAcquire({ waitMs: 5 }),
-      () => a.tryRun(assert.fail, { waitMs: 5 }),
+      () => a.tryAcquire({ timeoutMs: 5 }),
       () => leaderElection(peer, 'a').run(assert.fail, { waitMs: 5 }),
       ...[0, -1, '5', Number.NaN, 2 ** 31].flatMap((ms) => [
         () => a.run(assert.fail, { waitMs: ms }),
         () => a.run(assert.fail, { timeoutMs: ms }),
         () => a.acquire({ waitMs: ms }),
+        () => a.tryAcquire({ waitMs: ms }),
+        () => a.tryRun(assert.fail, { waitMs: ms }),
       ]),
     ]
     for (const call of calls) await assert.rejects(done(call()), { code: 'ERR_QUORATE_OPTION' })
@@ -192,14 +212,13 @@ describe('the limits of a lock', function () {
         () => lock(peer, 'a').run(innerWait),
         () => lock(peer, 'a').tryRun(innerWait),
         () => lock(peer, 'a').run(innerWait, { waitMs: 1_000 }),
-        () => leaderElection(peer, 'a').run(innerWait),
       ]) {
         await assert.rejects(done(run()), waitTimeout('unknown', /lock "inner" was not acquired/))
       }
     })
 
-    it('gives an inner write the outcome unknown, but only with a limit', async () => {
-      for (const options of [{ waitMs: 1_000 }, { timeoutMs: 1_000 }]) {
+    it('gives an inner write the outcome unknown, with or without a limit', async () => {
+      for (const options of [{}, { waitMs: 1_000 }, { timeoutMs: 1_000 }]) {
         const error = await thrownBy(unsent, options)
         assert.ok(error instanceof OperationAbandonedError)
         const { outcome, data, cause, settled } = error
@@ -207,7 +226,6 @@ describe('the limits of a lock', function () {
         assert.equal(await settled, 'not-applied')
       }
       assert.equal(unsent.outcome, 'not-applied')
-      assert.equal(await thrownBy(unsent, { waitMs: undefined }), unsent)
     })
 
     it("passes on the application's own errors", async () => {
@@ -242,6 +260,7 @@ describe('the limits of a lock', function () {
           .run(work, options)
           .catch((thrown) => thrown)
         if (error === undefined) return outcomes.add('returned')
+        if (error.code === 'ERR_QUORATE_LOCK_LOST') return assert.ok(hasBegun)
         assert.throws(() => assert.fail(error), waitTimeout(hasBegun ? 'unknown' : 'not-applied'))
         assert.ok(hasBegun || cluster.world.now - from < waitMs + 50)
         outcomes.add(error.outcome)

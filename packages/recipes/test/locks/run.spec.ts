@@ -38,6 +38,7 @@ describe('run', function () {
         start('heeding', ({ signal }) => once(signal, 'abort')),
         start('releasing', (held) => held.release().then(() => work.promise)),
       ]
+      for (const run of runs) run.catch(() => {})
       await cluster.until('all have begun', () => handles.length === 3)
       await cluster.run(6_000)
       isolate()
@@ -49,7 +50,9 @@ describe('run', function () {
       assert.equal(late().length, 1)
       assert.match(late()[0], /^lock "deaf" was lost 5000 ms ago, but its function still runs/)
       work.resolve()
-      await done(Promise.all(runs))
+      const ends = await done(Promise.allSettled(runs))
+      const codes = ends.map(({ reason }) => reason?.code)
+      assert.deepEqual(codes, ['ERR_QUORATE_LOCK_LOST', 'ERR_QUORATE_LOCK_LOST', undefined])
     })
 
     it('tryRun calls the function only if the lock is free', async () => {
@@ -112,14 +115,6 @@ describe('run', function () {
       }
       assert.equal(await done(lock(peer, 'a').run(job)), 'result')
       await done(lock(other, 'a').acquire())
-    })
-
-    it('returns the result although the peer stops', async () => {
-      const job = async (held: Held) => {
-        await peer.stop()
-        return held.isHeld
-      }
-      assert.equal(await done(lock(peer, 'a').run(job)), false)
     })
 
     it('is the only call that takes a callback', async () => {
@@ -195,11 +190,46 @@ describe('run', function () {
       await assert.rejects(done(running), /enough/)
     })
 
-    it('ends with a function that ends while it leads', async () => {
+    it('ends with a function that returns while it leads', async () => {
       const election = leaderElection(peer, 'a')
       assert.equal(await done(election.run(() => 42)), 42)
-      await assert.rejects(done(election.run(() => assert.fail('of the job'))), /of the job/)
       assert.deepEqual(await done(election.queue()), [])
+    })
+
+    it('warns of an error, resigns, and campaigns again after a growing delay', async () => {
+      using _time = useWorldTime(cluster.world)
+      const starts: number[] = []
+      const flaky = async () => {
+        if (starts.push(cluster.world.now) === 12)
+          await new Promise((r) => cluster.world.after(30_001, r))
+        if (starts.length < 13) throw new Error('the database is down')
+        return 'imported'
+      }
+      const running = leaderElection(peer, 'a').run(flaky)
+      await cluster.until('it backs off', () => starts.length === 6)
+      await cluster.run(100)
+      assert.deepEqual(await done(leaderElection(other, 'a').queue()), [])
+      await cluster.until('it has recovered', () => starts.length === 13, 200_000)
+      assert.equal(await done(running), 'imported')
+      const delays = warnings.map((text) =>
+        Number(/again in (\d+) ms: Error: the database/.exec(text)?.[1]),
+      )
+      assert.deepEqual(
+        delays,
+        [100, 200, 400, 800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000, 100],
+      )
+      for (const [i, ms] of delays.entries()) assert.ok(starts[i + 1] - starts[i] >= ms)
+    })
+
+    it('ends its delay after an error when it is aborted', async () => {
+      using _time = useWorldTime(cluster.world)
+      const stop = new AbortController()
+      const running = leaderElection(peer, 'a').run(assert.fail, { signal: stop.signal })
+      await cluster.until('it backs off', () => warnings.length === 6)
+      const from = cluster.world.now
+      stop.abort(new Error('enough'))
+      await assert.rejects(done(running), /enough/)
+      assert.ok(cluster.world.now - from < 100)
     })
 
     it('rejects when the peer stops, but not as an unhandled rejection', async () => {

@@ -9,6 +9,7 @@
  */
 
 import { type AbortOptions, type Jobs, OperationAbandonedError, onAbort } from '@quorate/peer'
+import { detached } from '@quorate/peer/stateless'
 import { checkOptions } from '../../arguments.ts'
 import { assert } from '../../assert.ts'
 import { registerJob } from '../../jobs/names.ts'
@@ -60,7 +61,7 @@ export function startWorker<T>(definition: WorkerDefinition<T>): QueueWorker {
     stopping.signal,
   )
   if (replaced !== undefined) onAbort(replaced, () => stopping.abort())
-  const ended = new WorkerLoop(definition, stopping).run().finally(release)
+  const ended = detached(() => new WorkerLoop(definition, stopping).run().finally(release))
   const stop = async (options: AbortOptions = {}) => {
     checkOptions(options)
     stopping.abort()
