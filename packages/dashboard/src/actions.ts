@@ -1,7 +1,7 @@
 /** Performs the actions that a user with the token asks for. */
 
-import { retryFailedItems } from '@quorate/inspect'
-import { type Peer, realTime } from '@quorate/peer'
+import { keysOfContender, retryFailedItems } from '@quorate/inspect'
+import { type Peer, realTime, TransactionFailedError } from '@quorate/peer'
 import { queue, triggerSchedule } from '@quorate/recipes'
 import { HttpError } from './http/http-error.ts'
 import { isContenderPath } from './model/locks.ts'
@@ -119,9 +119,12 @@ async function write(
 async function release({ state }: Peer, path: string, signal: AbortSignal): Promise<void> {
   if (!isContenderPath(path)) throw new HttpError(400, 'path must be the key of a holder or waiter')
   try {
-    await state.delete(path, { signal })
+    // One step, because the holder deletes its other key as soon as it sees the first one gone.
+    const transaction = state.transaction()
+    for (const key of keysOfContender(state.local, path)) transaction.delete(key)
+    await transaction.commit({ signal })
   } catch (error) {
-    if ((error as { code?: string }).code !== 'ERR_QUORATE_KEY_MISSING') throw error
+    if (!(error instanceof TransactionFailedError)) throw error
     throw new HttpError(409, 'that peer has already left the queue; nothing was released')
   }
 }

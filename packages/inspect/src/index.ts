@@ -4,7 +4,7 @@
  * @packageDocumentation
  */
 
-export { type QueueItemStatus, retryFailedItems } from '@quorate/recipes/internal'
+export { keysOfContender, type QueueItemStatus, retryFailedItems } from '@quorate/recipes/internal'
 export { commandMetadata, isCommand } from './cluster/commands.ts'
 export { ClusterRisks, risksIn } from './cluster/risks.ts'
 export { type MemberRole, type Roles, roleOf } from './cluster/roles.ts'
@@ -18,7 +18,7 @@ export { type ScheduleFacts, scheduleFacts } from './jobs/schedules.ts'
 export { type ShardFacts, shardFacts, unownedShards } from './jobs/shards.ts'
 export { LargestFolders } from './largest-folders.ts'
 export { findContended } from './locks/contended.ts'
-export { isLockKind, type LockKind, lockQueue, modesOf } from './locks/lock-queue.ts'
+export { isLockKind, type LockKind, lockQueue, modesOf, shownKind } from './locks/lock-queue.ts'
 export { lookAtOutage } from './outage/look.ts'
 export { isOnLoopback } from './outage/loopback.ts'
 export type {

@@ -2,7 +2,7 @@
  * What `@quorate/inspect` needs to know about the recipes' keys. No application can import this entry.
  * The separate build copies it into `quorate`, so it must not export state that the recipes share.
  */
-export { decodeTag, listContenders } from './locks/contenders.ts'
+export { decodeTag, inLogOrder, listContenders } from './locks/contenders.ts'
 export { queueEntry } from './locks/queue-entry.ts'
 export {
   countHolders,
@@ -11,6 +11,7 @@ export {
   readWriteRules,
   semaphoreRules,
 } from './locks/rules.ts'
+export { joinTwins, keysOfContender } from './locks/twins.ts'
 export { shortPath } from './names/recipe-keys.ts'
 export { retryFailedItems } from './queue/retry.ts'
 export {

@@ -2,6 +2,7 @@
 
 import {
   findContended,
+  keysOfContender,
   type LockKind,
   type ReplicaView,
   recipeScope,
@@ -71,8 +72,13 @@ function readQueues(
       name: isTruncated ? `${name}…` : name,
       queue: isTruncated ? queue.map(withoutDetails) : queue,
     }))
-    .filter(({ kind }) => wanted.kind === undefined || kind === wanted.kind)
+    .filter(({ kind }) => wanted.kind === undefined || resourceOf(kind) === resourceOf(wanted.kind))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
+}
+
+/** A lock is the write side of the read-write lock of its name. */
+function resourceOf(kind: Kind): Kind {
+  return kind === 'read-write-lock' ? 'lock' : kind
 }
 
 /** The released output for a name that is too long for its key. */
@@ -96,7 +102,7 @@ async function list(
       ...queues.flatMap(({ name, kind, queue }) =>
         queue.map(({ isHolder, isDead, mode, peer, since, heldSince }) => [
           name,
-          kind === 'read-write-lock' ? `${mode} lock` : kind,
+          kind === 'read-write-lock' ? `${mode === 'lock' ? 'write' : mode} lock` : kind,
           isHolder ? 'holds' : 'waits',
           isDead ? `${peer?.name ?? '-'} (dead)` : peer?.name,
           ...timeCells(isHolder ? heldSince : since, isDead || isStale),
@@ -132,11 +138,13 @@ async function release(context: CommandContext, name: string, flags: Flags): Pro
   // A contender's path is never reused, so this cannot remove a holder that came later.
   await context.ask(peer, (options) =>
     Promise.all(
-      removed.map(({ path }) =>
-        peer.state.delete(path, options).catch((error) => {
-          if (!hasCode(error, 'ERR_QUORATE_KEY_MISSING')) throw error
-        }),
-      ),
+      removed
+        .flatMap(({ path }) => keysOfContender(peer.state.local, path))
+        .map((path) =>
+          peer.state.delete(path, options).catch((error) => {
+            if (!hasCode(error, 'ERR_QUORATE_KEY_MISSING')) throw error
+          }),
+        ),
     ),
   )
   await context.output.result({ name, kind: found?.kind, removed }, () =>

@@ -7,6 +7,7 @@ import {
   modesOf,
   type Reading,
   type ReplicaView,
+  shownKind,
 } from '@quorate/inspect'
 import { type QueueEntry, recipeKeys, scheduleNames } from '@quorate/recipes'
 import type { Contender, Listing, Resource } from '../protocol.ts'
@@ -34,13 +35,14 @@ export async function listLocks(reading: Reading, filter: string): Promise<Listi
   const schedules = filter.startsWith('schedules/') ? [] : scheduleNames(peer)
   const hidden = new Set(schedules.map((name) => `schedules/${name}`))
   for (const folder of Object.keys(kinds) as LockKind[]) {
-    const kind = kinds[folder]
     const groups = eachGroup(reading, { folder, modes: modesOf(folder), filter })
     for await (const { name, path, entries, count } of groups) {
-      if (kind === 'election' && hidden.has(name)) continue
-      if (rows.length === maxRows) return { rows, hasMore: true }
+      if (folder === 'elections' && hidden.has(name)) continue
       await reading.pace()
       const queue = lockQueue(peer, folder, entries).map((entry) => contenderOf(peer, entry))
+      if (queue.length === 0) continue
+      if (rows.length === maxRows) return { rows, hasMore: true }
+      const kind = kinds[shownKind(folder, queue)]
       const queueLength = count - (entries.length - queue.length)
       rows.push({ kind, name, path, queue, queueLength })
     }

@@ -1,8 +1,8 @@
 /** Finds every lock, semaphore and election that has a holder. It reads all of them in one step. */
 import { type QueueEntry, recipeKeys } from '@quorate/recipes'
-import { listContenders, shortPath } from '@quorate/recipes/internal'
+import { inLogOrder, listContenders, shortPath } from '@quorate/recipes/internal'
 import type { ReplicaView } from '../outage/replica-view.ts'
-import { isLockKind, type LockKind, lockQueue, modesOf } from './lock-queue.ts'
+import { isLockKind, type LockKind, lockQueue, modesOf, shownKind } from './lock-queue.ts'
 
 export interface Contended {
   readonly kind: LockKind
@@ -33,7 +33,19 @@ export function findContended(view: ReplicaView, name?: string): Contended[] {
       found.push({ kind, name: wanted, isTruncated: true, queue: queueIn(view, kind, [folder]) })
     }
   }
-  return found.filter(({ queue }) => queue.length > 0)
+  return joinLocks(found.filter(({ queue }) => queue.length > 0))
+}
+
+/** A lock and a read-write lock of one name are one resource, although 0.10.0 queues them apart. */
+function joinLocks(found: readonly Contended[]): Contended[] {
+  const groups = Map.groupBy(found, (one) =>
+    one.kind.endsWith('locks') && !one.isTruncated ? one.name : one,
+  )
+  return Array.from(groups.values(), (group) => {
+    const [first, second] = group as [Contended, Contended?]
+    const queue = second ? [...first.queue, ...second.queue].sort(inLogOrder) : first.queue
+    return { ...first, kind: shownKind(first.kind, queue), queue }
+  })
 }
 
 function queueIn(view: ReplicaView, kind: LockKind, folders: readonly string[]): QueueEntry[] {

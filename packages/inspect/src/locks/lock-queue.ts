@@ -4,6 +4,7 @@ import {
   countHolders,
   decodeTag,
   electionRules,
+  joinTwins,
   lockRules,
   queueEntry,
   readWriteRules,
@@ -53,5 +54,13 @@ export function lockQueue(
   // Of two contenders that disagree on a semaphore's permits, the later one leaves.
   const stated = queue.find(({ tag }) => tag?.permits !== undefined)?.tag?.permits
   const holders = countHolders(queue, rulesOf[kind](Math.max(1, stated ?? 1)))
-  return queue.map((one, i) => queueEntry(one, one.tag, i < holders))
+  return joinTwins(
+    state.local,
+    queue.map((one, i) => queueEntry(one, one.tag, i < holders)),
+  )
+}
+
+/** A lock with a reader or a writer in its queue shows as a read-write lock. */
+export function shownKind(kind: LockKind, queue: readonly Pick<QueueEntry, 'mode'>[]): LockKind {
+  return kind === 'locks' && queue.some(({ mode }) => mode !== 'lock') ? 'read-write-locks' : kind
 }

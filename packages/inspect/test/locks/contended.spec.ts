@@ -42,6 +42,17 @@ describe('the holders and waiters that the tools show', () => {
     }
   })
 
+  it('are one queue for a lock and a read-write lock of one name', async () => {
+    const { read, write } = readWriteLock(peer, 'a')
+    await join(...[lock(peer, 'a'), read, write].map((one) => () => one.acquire()))
+    const [{ kind, queue }, ...others] = findContended(viewOf(peer))
+    assert.deepEqual([kind, others], ['read-write-locks', []])
+    assert.deepEqual(
+      queue.map(({ mode, isHolder }) => `${mode} ${isHolder}`),
+      ['lock true', 'read false', 'write false'],
+    )
+  })
+
   it("take a semaphore's permits from the next key if the first was overwritten", async () => {
     const pool = semaphore(peer, 'pool', { permits: 2 })
     await join(...[1, 2, 3].map(() => () => pool.acquire()))

@@ -64,7 +64,7 @@ export function nearestContenders(
   return places.sort(inLogOrder)
 }
 
-function inLogOrder(a: Contender, b: Contender): number {
+export function inLogOrder(a: Contender, b: Contender): number {
   return a.path.slice(-numberLength) < b.path.slice(-numberLength) ? -1 : 1
 }
 

@@ -81,7 +81,7 @@ export interface Queued {
 
 export type Lock = Acquirable & Queued
 
-/** Returns the cluster-wide lock with this name, which is any non-empty string. */
+/** Returns the cluster-wide lock with this name, which is any non-empty string. It is the write side of `readWriteLock`. */
 export function lock(peer: RecipePeer, name: string): Lock
 /**
  * Returns a lock that takes all these locks at once, without deadlock and with one fencing token.

@@ -13,7 +13,8 @@ const refusals = new WeakSet<object>()
 /** What a holder's function holds, for `jobs.call`. A name means the same on all peers of a cluster. */
 export function holdsOf({ peer, labels }: Resource): string[] {
   const { cluster } = peer.state.cursor
-  return labels.map((label) => `${cluster}/${label}`)
+  // A lock is the write side of the read-write lock of its name.
+  return labels.map((label) => `${cluster}/${label.replace(/^read-write /, '')}`)
 }
 
 /** Whether `limitIfNested` has rejected with this error, and so has logged it. */

@@ -3,13 +3,16 @@
  *
  * Safety: a writer acquires when no key precedes its own, and a reader when no writer's key does.
  * Between a writer and any other contender, the later one therefore waits. Readers behind a waiting
- * writer wait too, so writers do not starve. Otherwise it behaves like `lock`.
+ * writer wait too, so writers do not starve. It shares the queue of the `lock` of its name, whose
+ * callers are writers. Each caller also has a key in a second folder (`twins.ts`).
  *
  * A reader's token distinguishes it from later writers. Readers need not fence each other.
  */
 import { checkNoMore, checkPeer, type RecipePeer } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
+import { inLogOrder } from './contenders.ts'
 import { type Acquirable, acquirable, type Queued, queued } from './lock.ts'
+import { lockFolders } from './lock-folders.ts'
 import { queueRule } from './queue-rule.ts'
 import { readWriteRules } from './rules.ts'
 import { WaitQueue } from './wait-queue.ts'
@@ -23,16 +26,26 @@ export interface ReadWriteLock extends Queued {
 
 /**
  * Returns the read-write lock with this name. A reader must release before it can write, because
- * two readers that upgraded would deadlock. It does not exclude a `lock` of the same name.
+ * two readers that upgraded would deadlock. The `lock` of the same name is its write side.
  */
 export function readWriteLock(peer: RecipePeer, name: string): ReadWriteLock
 export function readWriteLock(peer: RecipePeer, name: string, ...extra: unknown[]): ReadWriteLock {
   checkPeer(peer)
   checkNoMore('readWriteLock(peer, name)', extra, peer)
-  const folder = recipePath('read-write-locks', name)
-  const waitQueue = new WaitQueue(peer, () => [folder], queueRule(peer.state, readWriteRules))
+  const twins = recipePath('read-write-locks', name)
+  const ofLock = lockFolders(peer.state, [name])
+  const waitQueue = new WaitQueue(peer, async (signal) => [...(await ofLock(signal)), twins], {
+    ...queueRule(peer.state, readWriteRules),
+    modeIn: (folder, mode) => (mode === 'write' && folder !== twins ? 'lock' : mode),
+  })
   const resource = { peer, name, labels: [`read-write lock ${JSON.stringify(name)}`] }
   const read = acquirable(resource, waitQueue, 'read')
   const write = acquirable(resource, waitQueue, 'write')
-  return { read, write, ...queued(waitQueue) }
+  const { queue, forceRelease } = queued(waitQueue)
+  return {
+    read,
+    write,
+    forceRelease,
+    queue: async (options) => (await queue(options)).sort(inLogOrder),
+  }
 }

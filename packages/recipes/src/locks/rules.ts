@@ -43,9 +43,9 @@ export function upTo(permits: number): GrantRule {
 /** The rule of each mode that a resource has. */
 export type GrantRules = Readonly<Record<string, GrantRule>>
 
-export const lockRules: GrantRules = { lock: exclusive }
+export const lockRules: GrantRules = { lock: exclusive, read: sharedWith('read') }
 export const electionRules: GrantRules = { candidate: exclusive }
-export const readWriteRules: GrantRules = { read: sharedWith('read'), write: exclusive }
+export const readWriteRules: GrantRules = { ...lockRules, write: exclusive }
 
 export function semaphoreRules(permits: number): GrantRules {
   return { permit: upTo(permits) }

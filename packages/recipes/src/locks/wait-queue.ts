@@ -33,6 +33,7 @@ import { recordGrant } from './grant-time.ts'
 import { type QueueEntry, queueEntry } from './queue-entry.ts'
 import type { QueueRule } from './queue-rule.ts'
 import { type Contender, countHolders } from './rules.ts'
+import { joinTwins, keysOfContender } from './twins.ts'
 
 export interface ForceReleaseOptions extends AbortOptions {
   /** Removes only this holder or waiter. @default all holders */
@@ -124,7 +125,8 @@ export class WaitQueue {
     checkOptions(options)
     const folders = await this.#folders(options.signal)
     await this.#peer.state.sync(options)
-    return folders.flatMap((folder) => this.#localQueue(folder))
+    const entries = folders.flatMap((folder) => this.#localQueue(folder))
+    return joinTwins(this.#peer.state.local, entries)
   }
 
   /** Reads the first contender, which is the holder, from this replica. */
@@ -153,16 +155,16 @@ export class WaitQueue {
       entry === undefined ? isHolder : path === entry.path,
     )
     const { state } = this.#peer
-    const remove = ({ path }: QueueEntry) =>
+    const remove = (path: string) =>
       unlessRefused(() => state.delete(path, { signal }), options, 'ERR_QUORATE_KEY_MISSING')
-    await Promise.all(chosen.map(remove))
+    await Promise.all(chosen.flatMap(({ path }) => keysOfContender(state.local, path)).map(remove))
     return chosen
   }
 
   /** Adds this peer's key to each queue. Returns undefined if the session ended meanwhile. */
   async #enqueue({ folders, mode, signal }: Call): Promise<Ticket | undefined> {
     const { name, state } = this.#peer
-    const { modes, permits, protocol, checkBefore, checkAfter } = this.#rule
+    const { modes, modeIn, permits, protocol, checkBefore, checkAfter } = this.#rule
     await checkBefore?.(signal)
     const { time } = jobsOf(this.#peer)
     const value = (attempt: string) =>
@@ -178,7 +180,7 @@ export class WaitQueue {
       listContenders(state, folder, modes).findLast(
         (place) => tagOf(state.local, place)?.attempt === attempt,
       )?.path
-    const ticket = await takeTicket(this.#peer, { folders, mode, value, find }, signal)
+    const ticket = await takeTicket(this.#peer, { folders, mode, modeIn, value, find }, signal)
     try {
       if (ticket !== undefined) checkAfter?.(ticket.path)
       return ticket

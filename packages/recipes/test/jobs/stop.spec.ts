@@ -126,7 +126,11 @@ describe('a stop under a running function', function () {
 
   it('does not wait for the function of whileLeading that calls it', async () => {
     const leader = cluster.members.find(({ run }) => run.peer.isLeader).run.peer
-    const leading = () => assert.rejects(leader.whileLeading(() => leader.stop()), stopped)
+    const leading = () =>
+      assert.rejects(
+        leader.whileLeading(() => leader.stop()),
+        stopped,
+      )
     assert.ok((await seconds(leading)) < 5)
   })
 

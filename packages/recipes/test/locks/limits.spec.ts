@@ -51,6 +51,7 @@ describe('the limits of a lock', function () {
   for (const [label, of] of Object.entries(kinds)) {
     it(`ends the wait for ${label} on time, names the holder, and leaves no key`, async () => {
       const held = await done((label.includes('with') ? lock(other, 'a') : of(other)).acquire())
+      const keys = label.startsWith('read-write') ? 2 : 1
       const message = `${label} was not acquired within 700 ms: it is held by "${other.name}"`
       for (const call of [
         () => of(peer).run(assert.fail, { waitMs: 700 }),
@@ -59,7 +60,7 @@ describe('the limits of a lock', function () {
         const { error, ms } = await failure(call())
         assert.throws(() => assert.fail(error), waitTimeout('not-applied', new RegExp(message)))
         assert.ok(ms >= 700 && ms < 750, `${ms} ms`)
-        await cluster.until('only the holder has a key', () => tickets() === 1)
+        await cluster.until('only the holder has a key', () => tickets() === keys)
       }
       await done(held.release())
     })

@@ -37,6 +37,7 @@ describe('a nested wait', function () {
       () => nest(lock(peer, 'a')),
       () => nest(lock(peer, ['b', 'c']), lock(other, 'c')),
       () => nest(read, write),
+      () => nest(lock(peer, 'e'), read),
       () => lock(peer, 'f').run(() => lock(peer, 'g').run(() => lock(peer, 'f').acquire())),
     ]) {
       const from = cluster.world.now
@@ -47,7 +48,13 @@ describe('a nested wait', function () {
         () => peer.state.local.children('/recipes').names.length === 0,
       )
     }
-    assert.deepEqual(named(), ['lock "a"', 'lock "c"', 'read-write lock "e"', 'lock "f"'])
+    assert.deepEqual(named(), [
+      'lock "a"',
+      'lock "c"',
+      'read-write lock "e"',
+      'read-write lock "e"',
+      'lock "f"',
+    ])
   })
 
   it('never counts as an unhandled rejection', async () => {

@@ -79,8 +79,10 @@ describe('the key of a recipe', function () {
   it('works in every recipe', async () => {
     const [cluster, peer] = await startCluster(1)
     const use = async (name: string) => {
-      assert.ok(await recipes.lock(peer, name).tryAcquire())
+      const held = await recipes.lock(peer, name).tryAcquire()
       assert.equal(await recipes.lock(peer, name).tryAcquire(), undefined)
+      assert.equal(await recipes.readWriteLock(peer, name).read.tryAcquire(), undefined)
+      await held.release()
       await recipes.readWriteLock(peer, name).write.acquire()
       await recipes.semaphore(peer, name, { permits: 1 }).acquire()
       await recipes.leaderElection(peer, name).campaign()

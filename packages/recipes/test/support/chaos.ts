@@ -100,7 +100,11 @@ class Chaos {
         ? lock(peer, 'contended')
         : recipe === 'semaphore'
           ? semaphore(peer, 'contended', { permits })
-          : rw[isReader ? 'read' : 'write']
+          : isReader
+            ? rw.read
+            : world.chance(0.5)
+              ? rw.write
+              : lock(peer, 'contended')
     const tries = world.chance(0.2)
     return {
       mode: isReader ? 'shared' : recipe === 'semaphore' ? 'permit' : 'alone',
