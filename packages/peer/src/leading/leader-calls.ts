@@ -35,6 +35,8 @@ export class LeaderCalls {
   readonly #reloadable = new Map<LeaderLoop, string | undefined>()
   readonly #replaced = new WeakSet<LeaderLoop>()
   readonly #stopped = Promise.withResolvers<void>()
+  /** The jobs that have called `stop()`, and may await it. */
+  readonly #stoppers: JobCall[] = []
   #hasWarned = false
   #hasHandlers = false
   #hasLeaderRole = false
@@ -102,11 +104,12 @@ export class LeaderCalls {
 
   /** Ends all loops. Returns what a leader must wait for before it hands over, besides the stop's `callers`. */
   stop(callers: readonly JobCall[] = []): Promise<unknown> | undefined {
+    this.#stoppers.push(...callers)
     this.#cancelRecheck?.()
     for (const loop of [...this.#loops]) loop.end(stoppedError())
     this.requests.abort(stoppedError())
     this.#stopped.resolve()
-    return this.#hasLeaderRole ? this.#callsEnded(callers) : undefined
+    return this.#hasLeaderRole ? this.#callsEnded() : undefined
   }
 
   async #run(fn: LeaderFunction, options: Options): Promise<never> {
@@ -197,11 +200,11 @@ export class LeaderCalls {
   }
 
   /** Resolves when each aborted call has returned or has had its time. Undefined if none runs. */
-  #callsEnded(except: readonly JobCall[] = []): Promise<unknown> | undefined {
+  #callsEnded(): Promise<unknown> | undefined {
     const { clock } = this.#ports.host
     const waits = [...this.#loops].flatMap(({ call }) => {
       if (!call?.isRunning || call.abortedAt === undefined) return []
-      if (except.some((job) => job === call.job)) return []
+      if (this.#stoppers.some((job) => job === call.job)) return []
       return within(clock, call.abortedAt + maxLeaderWorkWaitMs - clock.now(), call.ended)
     })
     return waits.length > 0 ? Promise.all(waits) : undefined
