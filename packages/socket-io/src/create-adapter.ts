@@ -16,7 +16,10 @@ const [Plain, Recovering] = [
 export interface AdapterOptions {
   /** Only servers and emitters with the same key share events. @default 'socket.io' */
   readonly key?: string | undefined
-  /** Called when this replica has missed events of the member with this id, or cannot rule that out. */
+  /**
+   * Called when this replica has missed events of the member with this id, or cannot rule that out.
+   * @default closes all connections of this server, so that the clients reconnect and join their rooms again
+   */
   readonly onLoss?: ((from: string) => unknown) | undefined
 }
 
@@ -38,8 +41,19 @@ export function createAdapter(peer: Peer, options?: AdapterOptions): (namespace:
       const text = `quorate/socket.io needs ${rule}, and this server is older; run \`npm install socket.io@^4.8\``
       throw new QuorateError('ERR_QUORATE_OPTION', text, { option: 'adapter', rule })
     }
-    const replicas = servers.get(server) ?? new Replicas(groupOf(peer, key), onLoss)
+    const replicas =
+      servers.get(server) ??
+      new Replicas(groupOf(peer, key), onLoss || (() => closeConnections(server)))
     servers.set(server, replicas)
     return new (server._opts.connectionStateRecovery ? Recovering : Plain)(namespace, replicas)
   }
+}
+
+/**
+ * A missed `socketsLeave` would keep a user in a room. A client reconnects after its connection is
+ * closed, but not after `disconnect()`.
+ */
+function closeConnections({ _nsps }: library.Adapter['nsp']): void {
+  for (const { sockets } of _nsps.values())
+    for (const socket of sockets.values()) socket.conn.close()
 }

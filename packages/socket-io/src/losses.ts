@@ -72,7 +72,7 @@ export class Losses {
 
   #report(problem: string, from: string): void {
     const { warn } = this.#group
-    warn(`${problem}, so rooms may be out of date; reconnect the clients in onLoss`, from)
+    warn(`${problem}, so rooms may be out of date; clients must reconnect`, from)
     this.#onLoss(from).catch((error) => warn('called onLoss, which failed', error))
   }
 }

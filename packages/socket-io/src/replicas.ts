@@ -43,7 +43,7 @@ export class Replicas {
   readonly #run = `r${randomBytes(6).toString('base64url').slice(2)}`
   #isClosed = false
 
-  constructor(group: Group, onLoss: ((from: string) => unknown) | undefined) {
+  constructor(group: Group, onLoss: (from: string) => unknown) {
     const { peer, topic, field } = group
     this.group = group
     this.peer = peer
@@ -56,7 +56,7 @@ export class Replicas {
     group.server?.release()
     this.#losses = new Losses(group, async (from) => {
       for (const receiver of this.#namespaces.values()) receiver.onLoss()
-      await onLoss?.(from)
+      await onLoss(from)
     })
     this.#handler = peer.messages.handle(topic, (bytes, { from }) => this.#receive(from, bytes), {
       catchUp: true,

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { randomBytes } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
-import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { deserialize, serialize } from 'node:v8'
 import { createTestCluster } from '@quorate/testing'
@@ -431,29 +430,37 @@ describe('the Socket.IO adapter', function () {
     assert.equal(sent(), before)
   })
 
-  it("corrects the rooms with the guide's onLoss, also those of saved sessions", async () => {
+  it('corrects the rooms of all namespaces without onLoss, also those of saved sessions', async () => {
     const [a] = await start()
-    const guide = readFileSync(new URL('../../../docs/how-to/run-socket-io.md', import.meta.url))
-    const reconnect = new Function('io', /^function onLoss\(\) \{(.*?)^\}/ms.exec(guide)[1])
-    const onLoss = () => {
-      reconnect(io)
-      throw new Error('a bug')
-    }
-    const io = await serve(cluster.peers[3], { connectionStateRecovery: {} }, { onLoss })
+    const io = await serve(cluster.peers[3], { connectionStateRecovery: {} }, {})
+    io.of('/admin')
     const online = await connect(io, { reconnection: true, reconnectionDelay: 1 })
     const offline = await connect(io)
     a.socketsJoin('private')
     await flush(a)
     await drop(io, offline)
-    const returned = next(online, 'connect')
+    const admin = await connect(io, { nsp: '/admin' })
+    const changes = [next(online, 'connect'), next(clients.pop(), 'disconnect')]
     await cutOff(cluster.peers[3], 70_000, () => a.socketsLeave('private'))
-    await Promise.all([returned, next(offline.connect(), 'connect')])
+    await Promise.all([...changes, next(offline.connect(), 'connect')])
+    admin.close()
     assert.deepEqual(await a.sockets.adapter.allRooms(), new Set([online.id, offline.id]))
-    assertWarned(/missed events.*onLoss, which failed.*a bug/s)
+    assertWarned(/missed events/)
     await flush(a)
     await drop(io, offline)
     await next(offline.connect(), 'connect')
     assert.ok(offline.recovered)
+  })
+
+  it('keeps the connections with an onLoss of its own, and warns if that fails', async () => {
+    const [a] = await start()
+    const io = await serve(cluster.peers[3], {}, { onLoss: () => assert.fail('a bug') })
+    const client = await connect(io)
+    await flush(a)
+    await cutOff(cluster.peers[3], 70_000, () => a.emit('missed'))
+    assertWarned(/missed events.*onLoss, which failed.*a bug/s)
+    await flush(a)
+    assert.ok(client.connected)
   })
 
   it('stores only the remote events that address its sockets or saved sessions', async () => {
