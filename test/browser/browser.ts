@@ -61,7 +61,10 @@ export function useBrowser(expectedError?: RegExp): Open {
     page.on('request', (request) => {
       if (new URL(request.url()).origin !== new URL(url).origin) problems.push(request.url())
     })
-    await page.goto(url)
+    // An address with its token may be followed by a place, such as `#keys`.
+    const [address, ...fragments] = url.split('#')
+    if (fragments.length === 0) await page.goto(url)
+    for (const fragment of fragments) await page.goto(`${address}#${fragment}`)
     return page
   }
 }

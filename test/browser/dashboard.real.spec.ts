@@ -221,14 +221,14 @@ describe('The dashboard in a browser', function () {
   })
 
   it("works under a path of the application's server, and says when that stops", async () => {
-    using dashboard = createDashboard(peer)
+    using dashboard = createDashboard(peer, { token })
     await using server = createServer((request, response) => {
       if (request.url?.split('?')[0] === '/admin/quorate') dashboard(request, response)
       else response.writeHead(404).end()
     })
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const { port } = server.address() as AddressInfo
-    const page = await open(`http://127.0.0.1:${port}/admin/quorate`)
+    const page = await open(`http://127.0.0.1:${port}/admin/quorate#token=${token}`)
     await page.getByText('3 of 3 voters').waitFor()
     dashboard.close()
     await page.getByText('This page is out of date.').waitFor()

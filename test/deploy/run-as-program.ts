@@ -26,7 +26,8 @@ if (has('thread') && isMainThread) {
   if (has('listener')) peer.once('fatal', listener)
   if (has('removed')) peer.off('fatal', listener)
   if (has('packages')) {
-    for (const use of [healthChecks, prometheusMetrics, createDashboard]) use(peer)
+    for (const use of [healthChecks, prometheusMetrics]) use(peer)
+    createDashboard(peer, { token: 'the-token-of-the-tests' })
     new Server(createServer(), { adapter: createAdapter(peer) })
     queue(peer, 'mails').process(quiet)
     services(peer, 'mails').announce({}).catch(quiet)

@@ -50,12 +50,12 @@ const zoneTimeoutMs = 1_000
 
 /**
  * Returns a handler for the application's own server. Mount it at any one path, for GET and POST:
- * `app.all('/quorate', createDashboard(peer))` in Express or Fastify. The timeline starts now.
+ * `app.all('/quorate', createDashboard(peer, { token }))` in Express or Fastify. The timeline starts now.
  *
  * @throws QuorateError ERR_QUORATE_OPTION
  */
-export function createDashboard(peer: Peer, options: DashboardOptions = {}): Dashboard {
-  checkDashboard(peer, options)
+export function createDashboard(peer: Peer, options: DashboardOptions): Dashboard {
+  checkDashboard(peer, options ?? {})
   const handler = new Handler(peer, options)
   const handle = (request: Request, response: Response) => {
     if ('hijack' in response) response.hijack()

@@ -5,19 +5,20 @@ import { requireFields, requireRule } from '@quorate/peer/internal'
 
 export interface DashboardOptions {
   /**
-   * An unguessable string of at least 16 characters (`openssl rand -hex 16`). With it, the page asks
-   * for the token before it shows anything, and offers actions. Always set it behind a proxy.
-   * @default none: the dashboard is read-only and answers only on loopback
+   * An unguessable string of at least 16 characters (`openssl rand -hex 16`). The page asks
+   * for the token before it shows anything.
    */
-  readonly token?: string | undefined
+  readonly token: string
+  /** Turns off all actions, so that the token only reads. @default false */
+  readonly readOnly?: boolean | undefined
   /**
-   * More host names under which browsers may reach the dashboard. Requires `token`.
+   * More host names under which browsers may reach the dashboard.
    * @default only IP addresses, `localhost` and this machine's name
    */
   readonly allowedHosts?: readonly string[] | undefined
-  /** The application's own buttons for the cluster. Requires `token`. */
+  /** The application's own buttons for the cluster. */
   readonly actions?: readonly ClusterAction[] | undefined
-  /** The application's own buttons for each peer. Requires `token`. */
+  /** The application's own buttons for each peer. */
   readonly peerActions?: readonly PeerAction[] | undefined
 }
 
@@ -35,19 +36,17 @@ export interface PeerAction {
   readonly run: (member: Member) => unknown
 }
 
-/** @param others The caller's own options, which it validates itself. */
-export function checkDashboard(
-  peer: Peer,
-  options: DashboardOptions,
-  others: readonly string[] = [],
-): void {
+export const dashboardFields = ['token', 'readOnly', 'allowedHosts', 'actions', 'peerActions']
+
+export function checkDashboard(peer: Peer, options: DashboardOptions): void {
   requireRule('peer', peer, typeof peer?.inspect === 'function', 'what createPeer resolves with')
-  requireFields(undefined, options, [...others, 'token', 'allowedHosts', 'actions', 'peerActions'])
-  const { token, allowedHosts = [], actions = [], peerActions = [] } = options
+  requireFields(undefined, options, dashboardFields)
+  const { token, readOnly = false, allowedHosts = [], actions = [], peerActions = [] } = options
   // The token travels in a header, which cannot carry other characters.
-  const isToken = token === undefined || (typeof token === 'string' && /^[!-~]{16,}$/.test(token))
+  const isToken = typeof token === 'string' && /^[!-~]{16,}$/.test(token)
   const tokenRule = 'at least 16 ASCII characters without spaces (openssl rand -hex 16)'
-  requireRule('token', '(not shown)', isToken, tokenRule)
+  requireRule('token', token && '(not shown)', isToken, tokenRule)
+  requireRule('readOnly', readOnly, typeof readOnly === 'boolean', 'true or false')
 
   const isHost = (host: unknown) => typeof host === 'string' && /^[\w.-]+$/.test(host)
   const areHosts = Array.isArray(allowedHosts) && allowedHosts.every(isHost)
@@ -55,10 +54,6 @@ export function checkDashboard(
 
   for (const [name, list] of Object.entries({ actions, peerActions })) {
     requireRule(name, list, areActions(list), 'a list of { label, run } with distinct labels')
-  }
-  for (const [name, list] of Object.entries({ allowedHosts, actions, peerActions })) {
-    const isUsable = list.length === 0 || token !== undefined
-    requireRule('token', token, isUsable, `set when ${name} is`)
   }
 }
 

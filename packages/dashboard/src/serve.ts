@@ -1,15 +1,17 @@
 /** Serves the dashboard on a port of its own. */
+import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { type AddressInfo, isIP, isIPv6 } from 'node:net'
+import { type AddressInfo, BlockList, isIP, isIPv6 } from 'node:net'
 import { optionError } from '@quorate/kernel'
 import type { Peer } from '@quorate/peer'
-import { isWhole, requireRule } from '@quorate/peer/internal'
+import { isWhole, requireFields, requireRule } from '@quorate/peer/internal'
 import { createDashboard } from './handler.ts'
-import { isLoopback } from './http/access.ts'
-import { checkDashboard, type DashboardOptions } from './options.ts'
+import { checkDashboard, type DashboardOptions, dashboardFields } from './options.ts'
 
-export interface ServeDashboardOptions extends DashboardOptions {
+export interface ServeDashboardOptions extends Omit<DashboardOptions, 'token'> {
+  /** As for `createDashboard`. @default a random one that only reads, and is part of the `url` */
+  readonly token?: string | undefined
   /** 0 picks a free port. @default 0 */
   readonly port?: number | undefined
   /** The address to listen on. Any other than loopback requires `token`. @default '127.0.0.1' */
@@ -17,7 +19,7 @@ export interface ServeDashboardOptions extends DashboardOptions {
 }
 
 export interface DashboardServer extends AsyncDisposable {
-  /** The page's address. Append `#token=…` to sign in without typing the token. */
+  /** The page's address. It ends in `#token=…`, which signs in, unless you passed your own `token`. */
   readonly url: string
   /** Closes the port and all connections. The peer keeps running. */
   close: () => Promise<void>
@@ -25,6 +27,10 @@ export interface DashboardServer extends AsyncDisposable {
 
 /** Leaves file descriptors for the peer, however many connections a client opens. */
 const maxConnections = 256
+
+const loopback = new BlockList()
+loopback.addSubnet('127.0.0.0', 8)
+loopback.addAddress('::1', 'ipv6')
 
 /**
  * Starts an HTTP server for the dashboard. It keeps the process alive until it is closed.
@@ -35,16 +41,27 @@ export async function serveDashboard(
   peer: Peer,
   options: ServeDashboardOptions = {},
 ): Promise<DashboardServer> {
-  checkDashboard(peer, options, ['port', 'host'])
-  const { port = 0, host = '127.0.0.1', ...rest } = options
+  requireFields(undefined, options, ['port', 'host', ...dashboardFields])
+  const { port = 0, host = '127.0.0.1', token, ...rest } = options
+  const generated = { token: randomBytes(16).toString('hex'), readOnly: rest.readOnly ?? true }
+  const settings = { ...rest, ...(token === undefined ? generated : { token }) }
+  checkDashboard(peer, settings)
+  for (const name of ['allowedHosts', 'actions', 'peerActions'] as const)
+    requireRule('token', token, token !== undefined || !rest[name]?.length, `set when ${name} is`)
+  requireRule(
+    'token',
+    token,
+    token !== undefined || generated.readOnly,
+    'set when readOnly is false',
+  )
   requireRule('port', port, isWhole(port, 0, 65_535), 'a whole number from 0 to 65535')
   requireRule('host', host, typeof host === 'string' && host !== '', 'an address of this machine')
   const isLocal = isLoopback(host)
-  requireRule('host', host, isLocal || rest.token !== undefined, 'loopback unless token is set')
+  requireRule('host', host, isLocal || token !== undefined, 'loopback unless token is set')
 
   const names = isLocal || isIP(host) !== 0 ? [] : [host]
   const allowedHosts = [...(rest.allowedHosts ?? []), ...names]
-  const dashboard = createDashboard(peer, { ...rest, allowedHosts })
+  const dashboard = createDashboard(peer, { ...settings, allowedHosts })
   const server = createServer({ requestTimeout: 30_000 }, (request, response) => {
     if (/^\/(\?|$)/.test(request.url ?? '')) dashboard(request, response)
     else response.writeHead(404, { 'content-type': 'text/plain' }).end('The dashboard is at /\n')
@@ -68,7 +85,16 @@ export async function serveDashboard(
     server.closeAllConnections()
     await closed
   }
-  return { url: urlOf(server.address() as AddressInfo), close, [Symbol.asyncDispose]: close }
+  const signIn = token === undefined ? `#token=${generated.token}` : ''
+  return {
+    url: urlOf(server.address() as AddressInfo) + signIn,
+    close,
+    [Symbol.asyncDispose]: close,
+  }
+}
+
+function isLoopback(host: string): boolean {
+  return host === 'localhost' || loopback.check(host, isIPv6(host) ? 'ipv6' : 'ipv4')
 }
 
 function urlOf({ address, port }: AddressInfo): string {

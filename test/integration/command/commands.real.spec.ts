@@ -8,7 +8,7 @@ import {
   uniqueCluster,
 } from '@quorate/test-support/peers'
 import type { Peer } from 'quorate'
-import { ask, token } from '../dashboard/client.ts'
+import { ask, token, view } from '../dashboard/client.ts'
 import { envOf, run, start } from './run.ts'
 
 describe('The command', function () {
@@ -84,7 +84,8 @@ describe('The command', function () {
   it('serves the dashboard', async () => {
     const ui = start(envOf(peer), ['ui', '--port', '0'])
     const [url] = await ui.prints(/http:\S+/)
-    assert.equal((await fetch(url)).status, 200)
+    assert.equal((await ask(new URL('?view=keys', url).href)).status, 401)
+    assert.equal((await view(url, { view: 'overview' })).canAct, false)
     ui.child.kill('SIGTERM')
     assert.equal((await ui.done).code, 0)
   })
@@ -93,6 +94,7 @@ describe('The command', function () {
     const env = { ...envOf(peer), QUORATE_UI_TOKEN: token }
     const ui = start(env, ['ui', '--port', '0', '--allowed-hosts', 'a.example,b.example'])
     const [url] = await ui.prints(/http:\S+/)
+    assert.equal((await view(url, { view: 'overview' })).canAct, true)
     assert.equal((await ask(url, { host: 'b.example' })).status, 200)
     assert.equal((await ask(url, { host: 'c.example' })).status, 403)
     ui.child.kill('SIGTERM')

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
-import { type AddressInfo, connect } from 'node:net'
-import { buffer, json } from 'node:stream/consumers'
+import type { AddressInfo } from 'node:net'
+import { json } from 'node:stream/consumers'
 import { bootstrapPeers, text, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 import { createDashboard, serveDashboard } from 'quorate/dashboard'
-import { act, ask, signedIn, token, view } from './client.ts'
+import { act, ask, signedIn, signInAt, token, view } from './client.ts'
 
 const set = (path: string) => ({ type: 'set', path, value: 'written', revision: 0 })
 
@@ -27,7 +27,7 @@ describe('Dashboard: access', () => {
 
   it('is read-only and on loopback by default, with a strict policy', async () => {
     await using server = await serveDashboard(peer)
-    assert.match(server.url, /^http:\/\/127\.0\.0\.1:\d+\/$/)
+    assert.match(server.url, /^http:\/\/127\.0\.0\.1:\d+\/#token=[\da-f]{32}$/)
     const policy = String((await ask(server.url)).headers['content-security-policy'])
     assert.match(policy, /^default-src 'none'; script-src 'sha256-[^ ]+'; /)
     assert.doesNotMatch(policy, /unsafe/)
@@ -36,7 +36,7 @@ describe('Dashboard: access', () => {
     assert.equal(await peer.state.get('/read-only'), undefined)
   })
 
-  it('refuses other hosts, other origins and proxies without a token', async () => {
+  it('refuses other hosts and other origins', async () => {
     await using server = await serveDashboard(peer)
     for (const [headers, status] of [
       [{ host: 'localhost:1' }, 200],
@@ -49,28 +49,41 @@ describe('Dashboard: access', () => {
       [{ origin: 'http://127.0.0.1:1' }, 403],
       [{ origin: 'null' }, 403],
       [{ 'sec-fetch-site': 'cross-site' }, 403],
-      [{ 'x-forwarded-for': '192.0.2.1' }, 403],
     ] as const) {
-      const answer = await ask(`${server.url}?view=keys`, headers)
+      const answer = await ask(new URL('?view=keys', server.url).href, {
+        ...signInAt(server.url),
+        ...headers,
+      })
       assert.equal(answer.status, status, JSON.stringify(headers))
     }
   })
 
-  it('recognizes a proxy that adds no header by its HTTP version', async () => {
+  it('shows no value to a local proxy, which looks like a local browser', async () => {
+    await peer.state.text.set('/sessions/ada', 'tulip')
     await using server = await serveDashboard(peer)
-    const { host, hostname, port } = new URL(server.url)
-    const socket = connect(Number(port), hostname)
-    socket.write(`GET /?view=keys HTTP/1.0\r\nHost: ${host}\r\n\r\n`)
-    assert.match(String(await buffer(socket)), /^HTTP\/1\.1 403 /)
+    await using other = await serveDashboard(peer)
+    const url = new URL('?view=keys&path=/sessions', server.url).href
+    for (const headers of [{}, signInAt(other.url)])
+      assert.equal((await ask(url, headers)).status, 401)
+    assert.ok(!(await ask(server.url)).text.includes(signInAt(server.url).authorization.slice(7)))
+    assert.match((await ask(url, signInAt(server.url))).text, /tulip/)
   })
 
-  it('refuses a client on another address without a token, whatever its Host says', async () => {
-    using dashboard = createDashboard(peer)
-    await using server = await listen((request, response) => {
-      Object.defineProperty(request.socket, 'remoteAddress', { value: '192.0.2.1' })
-      dashboard(request, response)
-    })
-    assert.equal((await ask(`${server.url}?view=keys`)).status, 403)
+  it('cannot be mounted without a token', () => {
+    for (const options of [undefined, {}, { readOnly: true }]) {
+      const refusal = { code: 'ERR_QUORATE_OPTION', message: /^token must be .*openssl rand/ }
+      assert.throws(() => createDashboard(peer, options), refusal)
+    }
+  })
+
+  it('refuses all actions with readOnly, and keeps your own token out of the address', async () => {
+    const actions = [{ label: 'Own', run: assert.fail }]
+    await using server = await serveDashboard(peer, { token, readOnly: true, actions })
+    assert.doesNotMatch(server.url, /#/)
+    assert.equal((await view(server.url, { view: 'overview' })).canAct, false)
+    for (const action of [set('/read-only'), { type: 'cluster-action', label: 'Own' }])
+      assert.equal((await act(server.url, action)).status, 403)
+    assert.equal(await peer.state.get('/read-only'), undefined)
   })
 
   it('needs the token for every read and action, and still checks Host and Origin', async () => {
@@ -92,6 +105,9 @@ describe('Dashboard: access', () => {
       [{ token: 'hunter2' }, /^token must be at least 16(?!.*hunter2)/],
       [{ port: Number(new URL(taken.url).port) }, /EADDRINUSE/],
       [{ actions: [{ label: 'a', run() {} }] }, /token must be set when actions is/],
+      [{ readOnly: false }, /token must be set when readOnly is false/],
+      [{ token, readOnly: 'yes' }, /^readOnly must be/],
+      [{ token: '' }, /^token must be at least 16/],
       [{ prot: 1 }, /no such option/],
     ] as const) {
       const refusal = { code: 'ERR_QUORATE_OPTION', message }
@@ -154,7 +170,7 @@ describe('Dashboard: access', () => {
 
   it('removes its listeners when it closes', () => {
     const before = peer.listenerCount('member:join')
-    createDashboard(peer).close()
+    createDashboard(peer, { token }).close()
     assert.equal(peer.listenerCount('member:join'), before)
   })
 })

@@ -12,10 +12,16 @@ export async function ask(url: string, headers: OutgoingHttpHeaders = {}, body?:
   return { status: response.statusCode, headers: response.headers, text: await text(response) }
 }
 
-export async function view(url: string, query: Record<string, string>) {
-  return JSON.parse((await ask(`${url}?${new URLSearchParams(query)}`, signedIn)).text)
+/** Uses the token of the address, if it has one. */
+export function signInAt(url: string) {
+  return { authorization: `Bearer ${url.split('#token=')[1] ?? token}` }
 }
 
-export function act(url: string, action: unknown, headers: OutgoingHttpHeaders = signedIn) {
+export async function view(url: string, query: Record<string, string>) {
+  const address = new URL(`?${new URLSearchParams(query)}`, url).href
+  return JSON.parse((await ask(address, signInAt(url))).text)
+}
+
+export function act(url: string, action: unknown, headers: OutgoingHttpHeaders = signInAt(url)) {
   return ask(url, { 'content-type': 'application/json', ...headers }, JSON.stringify(action))
 }

@@ -138,7 +138,7 @@ describe('Dashboard: queues, schedules and shards', function () {
     for (const type of ['retry-item', 'remove-item', 'retry-all', 'run-now']) {
       const action = { type, queue: 'mail', id: 'one', schedule: 'report' }
       assert.equal((await act(server.url, action, {})).status, 401)
-      assert.equal((await act(readOnly.url, action, {})).status, 403)
+      assert.equal((await act(readOnly.url, action)).status, 403)
       assert.equal((await act(server.url, { type })).status, 400)
     }
     assert.equal((await read({ view: 'queue', name: 'mail' })).failed, 1)

@@ -67,7 +67,8 @@ async function main() {
   const page = await fetch(dashboard.url)
   const [, script] = /<script type="module">(.+)<.script>/s.exec(await page.text())
   const hash = createHash('sha256').update(script).digest('base64')
-  const { cluster } = await (await fetch(dashboard.url + '?view=overview')).json()
+  const headers = { authorization: 'Bearer ' + dashboard.url.split('#token=')[1] }
+  const { cluster } = await (await fetch(new URL('?view=overview', dashboard.url), { headers })).json()
   console.log(page.headers.get('content-security-policy').includes(hash), cluster)
   await dashboard.close()
   await peer.stop()

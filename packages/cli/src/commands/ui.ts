@@ -9,9 +9,12 @@ import { Interrupted } from '../interrupts.ts'
 interface Flags {
   readonly port: number
   readonly host: string
-  readonly token?: string
   readonly allowedHosts?: readonly string[]
 }
+
+const tokenHelp = `
+The printed address has a random token that only reads. To allow actions, set
+QUORATE_UI_TOKEN to your own (openssl rand -hex 16).`
 
 export function addUiCommand(program: Command, context: CommandContext): void {
   program
@@ -24,18 +27,16 @@ export function addUiCommand(program: Command, context: CommandContext): void {
         .default(7480),
     )
     .addOption(
-      new Option('--host <address>', 'the HTTP address; any but loopback needs a token')
+      new Option('--host <address>', 'the HTTP address; any but loopback needs QUORATE_UI_TOKEN')
         .env('QUORATE_UI_HOST')
         .default('127.0.0.1'),
     )
     .addOption(
-      new Option('--token <token>', 'enables actions; prefer the variable').env('QUORATE_UI_TOKEN'),
-    )
-    .addOption(
-      new Option('--allowed-hosts <name,…>', 'more host names for browsers; needs a token')
+      new Option('--allowed-hosts <name,…>', 'more host names for browsers; needs QUORATE_UI_TOKEN')
         .env('QUORATE_UI_ALLOWED_HOSTS')
         .argParser(parseList),
     )
+    .addHelpText('after', tokenHelp)
     .addHelpText('after', examples('quorate ui -c orders --port 8080'))
     .action((flags: Flags) => ui(context, flags))
 }
@@ -43,8 +44,10 @@ export function addUiCommand(program: Command, context: CommandContext): void {
 async function ui(context: CommandContext, flags: Flags): Promise<void> {
   const { output, signal } = context
   const { serveDashboard } = await import('@quorate/dashboard')
+  // Other users can see a process's arguments, so the token has no flag.
+  const token = process.env.QUORATE_UI_TOKEN
   // A cluster without a quorum is when an operator needs the dashboard most.
-  const dashboard = await serveDashboard(await context.find(), flags)
+  const dashboard = await serveDashboard(await context.find(), { ...flags, token })
   const { url } = dashboard
   output.result({ url }, () => [`The dashboard is at ${url}`]).catch(() => {})
   await aborted(signal, process)

@@ -34,7 +34,7 @@ export function overviewOf(
     outage,
     source: outage && state?.source,
     peers: peersOf(peer, outage, options).map((row) => ({ ...row, zone: zones.of(row.id) })),
-    canAct: options.token !== undefined,
+    canAct: options.readOnly !== true,
     actions: (options.actions ?? []).map(({ label }) => label),
   }
 }

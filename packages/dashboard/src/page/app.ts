@@ -109,7 +109,7 @@ function SignIn({ onSubmit }: { onSubmit: () => void }) {
   return html`<main class="centered">
     <form class="card form sign-in" onSubmit=${submit}>
       <h1 class="brand"><${Icon} name="logo" />Quorate</h1>
-      <p class="muted">Enter the token that this dashboard was started with.</p>
+      <p class="muted">Enter the token that this dashboard was started with, or open the whole address that it printed.</p>
       <label>Token<input name="token" type="password" required autofocus autocomplete="current-password" /></label>
       ${hasToken() && html`<p class="problem" role="alert">That token is wrong.</p>`}
       <button class="primary">Sign in</button>
