@@ -23,14 +23,27 @@ export function recovering(
     #stale = new Set<string>()
 
     hasRecipient(options: BroadcastOptions): boolean {
-      if (addresses(this, options)) return true
+      if (!addressed(this, options).next().done) return true
       this.#expire()
-      return addresses(this.#saved, options)
+      return !addressed(this.#saved, options).next().done
     }
 
     forgetSessions(): void {
       this.#stale = new Set(this.sids.keys())
       for (const pid of this.#savedAt.keys()) this.#forget(pid)
+    }
+
+    /** A saved session would otherwise return to a room that its user has left. */
+    override delSockets(options: BroadcastOptions, rooms: string[]) {
+      const isInRoom = (pid: string) => rooms.some((room) => this.#saved.sids.get(pid)?.has(room))
+      for (const pid of [...addressed(this.#saved, options).filter(isInRoom)]) this.#forget(pid)
+      super.delSockets(options, rooms)
+    }
+
+    /** A saved session would otherwise return without passing the middlewares. */
+    override disconnectSockets(options: BroadcastOptions, close: boolean) {
+      for (const pid of [...addressed(this.#saved, options)]) this.#forget(pid)
+      super.disconnectSockets(options, close)
     }
 
     override persistSession(session: Session) {
@@ -61,8 +74,14 @@ export function recovering(
   }
 }
 
-function addresses(index: Adapter, { rooms, except = new Set() }: BroadcastOptions): boolean {
-  const isIncluded = (id: string) => index.sids.get(id)?.isDisjointFrom(except)
-  if (rooms.size === 0) return index.sids.keys().some(isIncluded)
-  return rooms.values().some((room) => index.rooms.get(room)?.values().some(isIncluded))
+/** Yields the ids that the options address, once for each of their rooms. */
+function addressed(
+  index: Adapter,
+  { rooms, except = new Set() }: BroadcastOptions,
+): IteratorObject<string> {
+  const ids =
+    rooms.size === 0
+      ? index.sids.keys()
+      : rooms.values().flatMap((room) => index.rooms.get(room) ?? [])
+  return ids.filter((id) => index.sids.get(id)?.isDisjointFrom(except))
 }

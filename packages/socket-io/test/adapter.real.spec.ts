@@ -463,6 +463,25 @@ describe('the Socket.IO adapter', function () {
     assert.ok(client.connected)
   })
 
+  it('lets no saved session recover that was removed from a room or disconnected', async () => {
+    const [a, b] = await start({ connectionStateRecovery: {} })
+    const all = [await connect(b), await connect(b), await connect(b)]
+    const [removed, banned, kept] = all.map(({ id }) => id)
+    a.socketsJoin('private')
+    await flush(a)
+    for (const client of all) await drop(b, client)
+    a.in(removed).socketsLeave('private')
+    a.in(banned).disconnectSockets()
+    a.in(kept).socketsLeave('another')
+    await a.fetchSockets()
+    await Promise.all(all.map((client) => next(client.connect(), 'connect')))
+    assert.deepEqual(
+      all.map(({ recovered }) => recovered),
+      [false, false, true],
+    )
+    assert.deepEqual(b.sockets.adapter.rooms.get('private'), new Set([kept]))
+  })
+
   it('stores only the remote events that address its sockets or saved sessions', async () => {
     const [a, b, c] = await start({ connectionStateRecovery: {} })
     const [near, online, offline] = [await connect(a), await connect(b), await connect(b)]
