@@ -64,8 +64,10 @@ function picks(name: string, strategy: recipes.PickStrategy): Load {
 export const loads: readonly Load[] = [
   line('`lock`', (peer) => recipes.lock(peer, 'l').acquire()),
   line('`lock` of two names', (peer) => recipes.lock(peer, ['a', 'b']).acquire(), 2),
-  line('`readWriteLock`', (peer, _, i) =>
-    recipes.readWriteLock(peer, 'l')[i % 5 === 0 ? 'write' : 'read'].acquire(),
+  line(
+    '`readWriteLock`',
+    (peer, _, i) => recipes.readWriteLock(peer, 'l')[i % 5 === 0 ? 'write' : 'read'].acquire(),
+    2,
   ),
   line('`semaphore`, a quarter hold', (peer, size) =>
     recipes.semaphore(peer, 's', { permits: size / 4 }).acquire(),
