@@ -35,7 +35,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
         with:
-          # The upgrade tests run earlier releases from their commits.
+          # The upgrade tests run the latest release from its commit.
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:

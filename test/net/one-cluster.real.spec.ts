@@ -1,4 +1,4 @@
-/** What the simulator cannot show of mistaken first starts, old images and survivors: the command, and earlier releases. */
+/** What the simulator cannot show of mistaken first starts, old images and survivors: the command, and peers of 0.10.0. */
 import assert from 'node:assert/strict'
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -65,7 +65,7 @@ describe('devices that could form a second cluster', function () {
     assert.equal(await flashed.ask('state.get', '/till'), undefined)
   })
 
-  it('keep a recovered cluster by command, which earlier releases then join and lead', async () => {
+  it('keep a recovered cluster by command', async () => {
     const sole = { voters: 1 }
     const [voter, ahead, behind] = await Promise.all([
       start(1, { ...sole, ...first }),

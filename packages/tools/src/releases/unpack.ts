@@ -15,7 +15,7 @@ const borrowed = {
 
 /** Writes the commit's shipped packages to `folder/packages`, where Node can run them. */
 export function unpackRelease(commit: string, folder: string): void {
-  // An earlier release may lack some of them.
+  // The release may lack some of them.
   const packages = shippedPackages().map(({ path }) => basename(path))
   const paths = packages.flatMap((name) => [
     `packages/${name}/src`,
