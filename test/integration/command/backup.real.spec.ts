@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readdirSync, readFileSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, sep } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { lock, type OwnedShard, queue, shards } from '@quorate/recipes'
 import {
@@ -93,6 +93,21 @@ describe('quorate backup and restore', function () {
     assert.ok(
       (await again.state.create('/box/n-', bytes(''), { sequential: true })).path > item.path,
     )
+  })
+
+  it('keeps the backup of another cluster, and renews one of its own', async () => {
+    const [old, next] = [await cluster(), await cluster()]
+    await old.state.text.set('/order', 'paid')
+    await succeed(old, 'backup', file)
+    const good = readFileSync(file)
+    const { code, stderr } = await run(next, 'backup', file)
+    await succeed(next, 'backup', file)
+    const [, aside, ...more] = readdirSync(folder).sort()
+    assert.deepEqual([code, readFileSync(join(folder, aside)), more], [0, good, []])
+    assert.ok(
+      stderr.includes(`another cluster, and is kept as ${realpathSync(folder)}${sep}${aside}`),
+    )
+    assert.match(readFileSync(file, 'utf8'), /"keys":0/)
   })
 
   it('saves no key of shards, and leaves running shards alone in a restore', async () => {

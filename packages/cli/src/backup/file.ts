@@ -14,11 +14,15 @@ export async function isDescriptor(path: string, descriptor: number): Promise<bo
   return ino !== 0n && named.ino === ino && named.dev === dev
 }
 
-/** Only the owner can read the file, because values may be confidential. */
+/**
+ * Only the owner can read the file, because values may be confidential. `beforeReplace` gets the path
+ * of an existing file once the new one is complete.
+ */
 export async function writeAtomically(
   path: string,
   chunks: Iterable<Uint8Array>,
   signal: AbortSignal,
+  beforeReplace: (target: string) => Promise<void>,
 ): Promise<void> {
   const existing = await stat(path).catch(() => undefined)
   // Renaming would replace a device or a named pipe, instead of writing to it.
@@ -27,6 +31,7 @@ export async function writeAtomically(
   const partial = `${target}.${randomUUID().slice(0, 8)}.partial`
   try {
     await write(partial, 'wx', chunks, signal)
+    if (existing !== undefined) await beforeReplace(target)
     await rename(partial, target)
   } catch (error) {
     await rm(partial, { force: true })

@@ -10,6 +10,7 @@ import { isDescriptor, writeAtomically } from '../backup/file.ts'
 import { type Backup, decodeBackup, encodeBackup, type Header } from '../backup/format.ts'
 import { oldBackupWarning } from '../backup/losses.ts'
 import { restoreMarker } from '../backup/markers.ts'
+import { moveAside } from '../backup/other-cluster.ts'
 import { restore } from '../backup/restore.ts'
 import { isWithin, selectSubtree } from '../backup/scope.ts'
 import { accessTo } from '../backup/writing.ts'
@@ -84,6 +85,11 @@ async function backUp(context: CommandContext, file: string): Promise<void> {
     hasVersions: true,
     ...(parents && { parents: parents.length }),
   }
+  const keepOther = async (target: string) => {
+    const aside = await moveAside(target, header.clusterId)
+    if (aside !== undefined)
+      output.note(`Warning: ${file} was a backup of another cluster, and is kept as ${aside}`)
+  }
   await pipe(
     keys,
     function* (source) {
@@ -94,7 +100,8 @@ async function backUp(context: CommandContext, file: string): Promise<void> {
       }
     },
     (source) => encodeBackup(header, source),
-    (chunks) => (isStdout ? toStdout(context, chunks) : writeAtomically(file, chunks, signal)),
+    (chunks) =>
+      isStdout ? toStdout(context, chunks) : writeAtomically(file, chunks, signal, keepOther),
   ).catch((error) => {
     signal.throwIfAborted()
     const problem = failureOf(error).message
