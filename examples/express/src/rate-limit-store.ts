@@ -1,6 +1,6 @@
 /**
- * A store for express-rate-limit. Each window of the wall clock has its own key. With one key for
- * all windows, a steady visitor would be locked out, because each addition restarts a key's TTL.
+ * A store for express-rate-limit. Each window of the wall clock has its own key, so that every
+ * replica knows its `resetTime`.
  */
 import type { Store } from 'express-rate-limit'
 import { type Peer, pathSegment } from 'quorate'

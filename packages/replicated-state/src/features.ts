@@ -16,6 +16,8 @@ export const features = [
   'reserve',
   'safety-period',
   'set-lifetime',
+  'add-keeps-expiry',
+  'restore-keeps-keys',
 ] as const
 
 export type Feature = (typeof features)[number]

@@ -25,6 +25,9 @@ export interface Skip {
   readonly settleMs?: number | undefined
 }
 
+/** The time in the log counts whole milliseconds. */
+const logTimeStepMs = 1
+
 export class Timeline {
   readonly clock = new ClusterClock()
   readonly jobClock = new JobClock()
@@ -32,6 +35,7 @@ export class Timeline {
   readonly #peers: () => readonly TestPeer[]
   readonly #patienceMs: number
   readonly #ttlKeys = new TtlKeys(this.jobClock, () => this.#leader())
+  #jumpsFrom = Number.NEGATIVE_INFINITY
   #jumpedMs = 0
   /** The peers' last known condition, and since when they have been in it, by their clock. */
   #condition = ''
@@ -84,9 +88,11 @@ export class Timeline {
         continue
       }
       if (isLast) return value
-      const isJump = settleMs !== undefined && this.#isSteady(settleMs)
-      if (isJump) this.#ttlKeys.track()
-      const mostMs = movesJobs ? Math.min(leftMs, this.jobClock.untilNextMs) : leftMs
+      const isSteady = settleMs !== undefined && this.#isSteady(settleMs)
+      if (isSteady && this.#ttlKeys.track()) this.#jumpsFrom = this.clock.now() + logTimeStepMs
+      const isJump = isSteady && this.clock.now() >= this.#jumpsFrom
+      let mostMs = movesJobs ? Math.min(leftMs, this.jobClock.untilNextMs) : leftMs
+      if (isSteady && !isJump) mostMs = Math.min(mostMs, logTimeStepMs)
       if (isJump) this.#jumpedMs += mostMs
       const skippedMs = isJump ? mostMs : this.clock.skip(mostMs)
       isLast = skippedMs === leftMs || this.now() >= end

@@ -9,7 +9,7 @@ import type { TestPeer } from './test-peer.ts'
 export class TtlKeys {
   readonly #clock: JobClock
   readonly #leader: () => TestPeer | undefined
-  /** By revision and path, because a `set` renews a key. */
+  /** By expiry and path, because a `set` renews a key, and an addition does not. */
   #timers = new Map<string, RealTimer>()
   #readAt: number | undefined
 
@@ -18,42 +18,45 @@ export class TtlKeys {
     this.#leader = leader
   }
 
-  /** Sets a timer for each TTL key that has none. Call it before each jump. */
-  track(): void {
+  /**
+   * Sets a timer for each TTL key that has none. Call it before each jump. Returns whether it has set
+   * one: the leader's clock must then move first, so that a `set` after the jump gets a later expiry.
+   */
+  track(): boolean {
     const leader = this.#leader()
-    if (leader === undefined) return
+    if (leader === undefined) return false
     const { tree, time } = leader.replica()
-    if (tree.revision === this.#readAt) return
+    if (tree.revision === this.#readAt) return false
     this.#readAt = tree.revision
     const previous = this.#timers
     this.#timers = new Map()
     const folders = tree.nextExpiry === undefined ? [] : ['']
     const { local } = leader.peer.state
+    let hasNew = false
     // Iterating over an array also visits what is added meanwhile.
     for (const folder of folders) {
       for (const name of local.children(folder || '/').names) {
         const path = `${folder}/${name}`
         folders.push(path)
-        const { expiresAt, revision = 0 } = local.get(path) ?? {}
+        const { expiresAt } = local.get(path) ?? {}
         if (expiresAt === undefined) continue
-        const id = `${revision}${path}`
-        const expire = () => this.#expire(id, path, revision)
+        const id = `${expiresAt}${path}`
+        const expire = () => this.#expire(id, path, expiresAt)
         this.#timers.set(id, previous.get(id) ?? this.#clock.setTimer(expiresAt - time, expire))
-        previous.delete(id)
+        if (!previous.delete(id)) hasNew = true
       }
     }
     for (const timer of previous.values()) this.#clock.clearTimer(timer)
+    return hasNew
   }
 
-  #expire(id: string, path: string, revision: number): void {
+  #expire(id: string, path: string, expiresAt: number): void {
     this.#timers.delete(id)
     this.#readAt = undefined
-    const transaction = this.#leader()?.peer.state.transaction()
-    // The check fails if the key was renewed or deleted meanwhile.
-    transaction
-      ?.check(path, { revision })
-      .delete(path)
-      .commit()
-      .catch(() => {})
+    const state = this.#leader()?.peer.state
+    const key = state?.local.get(path)
+    // The key may have been renewed or deleted meanwhile.
+    if (key?.expiresAt !== expiresAt) return
+    state?.delete(path, { ifRevision: key.revision }).catch(() => {})
   }
 }

@@ -29,6 +29,18 @@ describe('recipes as people write them', function () {
     }
   })
 
+  it('a busy counter resets after its ttlMs', async () => {
+    await counter(peer, 'lasting').add(1)
+    assert.equal(peer.features.has('add-keeps-expiry'), false)
+    const requests = counter(peer, 'requests', { ttlMs: 60_000 })
+    const sums = []
+    for (let i = 0; i < 7; i++) {
+      sums.push(await requests.add(1))
+      await cluster.advance(25_000)
+    }
+    assert.deepEqual(sums, [1n, 2n, 3n, 1n, 2n, 3n, 1n])
+  })
+
   it('a configuration needs no schema, and takes its type from the defaults', async () => {
     await using settings = await config(peer, '/plain', { defaults: { uploads: 3 } })
     await settings.update(({ uploads }) => ({ uploads: uploads + 1 }))

@@ -79,6 +79,7 @@ export function limitsOf(settings: Uint8Array): StoreLimits {
   return {
     ...currentLimitsOf(agreed),
     ...(agreed.features.includes('reserve') && { hasReserve: true }),
+    ...(agreed.features.includes('add-keeps-expiry') && { addKeepsExpiry: true }),
     ...(baselineFeatures.some((name) => !agreed.features.includes(name)) && {
       isProvisional: true,
     }),

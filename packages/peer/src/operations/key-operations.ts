@@ -119,10 +119,7 @@ export function deleteOf(
 }
 
 export interface AddOptions {
-  /**
-   * The time to live of the key, if this call creates it. Each later addition restarts that time, so
-   * it is no fixed window: put the window's number in the path. @default no expiry
-   */
+  /** The time to live of the key, if this call creates it. Additions do not restart it. @default no expiry */
   readonly ttlMs?: number | undefined
 }
 

@@ -217,6 +217,7 @@ export class State {
 
   /**
    * Adds to the signed 64-bit number that a key holds as decimal text. A missing key counts as 0.
+   * The key keeps its expiry, once every peer supports the feature `add-keeps-expiry`.
    * @throws QuorateError ERR_QUORATE_NOT_A_COUNTER, ERR_QUORATE_COUNTER_OVERFLOW { value },
    * ERR_QUORATE_STORE_FULL, ERR_QUORATE_DISK_FULL
    */
@@ -226,6 +227,10 @@ export class State {
     options: AbortOptions & AddOptions = noOptions,
   ): Promise<{ sum: bigint; revision: number }> {
     const operation = addOf(path, delta, options, this.#cluster.limits)
+    const isTimed = (options.ttlMs ?? this.#cluster.state.tree.get(path)?.ttlMs) !== undefined
+    if (isTimed && !this.features.has('add-keeps-expiry')) {
+      await this.features.enable('add-keeps-expiry', { signal: options.signal })
+    }
     const { revision, keys } = await this.#requests.operate(operation, options.signal)
     return { sum: BigInt(keys[0]?.sum as string), revision }
   }

@@ -20,6 +20,16 @@ describe('set with a lifetime', () => {
 
   const read = async (path: string) => (await leader.state.text.get(path))?.value
 
+  it('renews a key, also if nothing but a jump of the clock lies between two sets', async () => {
+    await using sole = await createTestCluster({ size: 1 })
+    const { text } = sole.peers[0].state
+    await sole.advance(60_000)
+    for (let i = 0; i < 5; i++) {
+      assert.equal((await text.set('/beat', '1', { ttlMs: 60_000 })).version, i + 1)
+      await sole.advance(40_000)
+    }
+  })
+
   it('takes a key over as one update, and the key ends only with its new owner', async () => {
     const watch = leader.state.text.watch('/a')
     await first.state.text.create('/a', 'old', ephemeral)

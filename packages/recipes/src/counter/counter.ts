@@ -19,9 +19,8 @@ import type { KeyPeer, KeyState } from '../peer/key-peer.ts'
 
 export interface CounterOptions {
   /**
-   * Resets the counter to 0 after this many milliseconds without an addition, like any key with
-   * `ttlMs`. Each addition restarts that time, so to count per minute, put the minute in the name.
-   * The first addition sets `ttlMs`, so use the same value everywhere.
+   * Resets the counter to 0 this many milliseconds after its first addition, however busy it is. That
+   * addition sets the time, so use the same value everywhere.
    * @default the counter lasts until its key is deleted
    */
   readonly ttlMs?: number | undefined

@@ -69,6 +69,7 @@ export class Edit {
   readonly #recordBytes: number
   readonly #revision: number
   readonly #time: LogTime
+  readonly #addKeepsExpiry: boolean
   readonly #sequenceBefore: number
   #changes: Change[] = []
   /** For each change, the key that was at its path before. */
@@ -80,7 +81,7 @@ export class Edit {
   #relisted: Set<string> | undefined
 
   /** `wallMs` is the time for the node records. By default it is estimated from log time. */
-  constructor({ tree, sessions, leases, records, time }: Edited, wallMs?: number) {
+  constructor({ tree, sessions, leases, records, time, limits }: Edited, wallMs?: number) {
     if (records.areKept) {
       this.records = new RecordEdit(tree, records, wallMs ?? time + records.wallOffsetMs)
     }
@@ -90,6 +91,7 @@ export class Edit {
     this.#tree = tree
     this.#sessions = sessions
     this.#time = time
+    this.#addKeepsExpiry = limits.addKeepsExpiry === true
     this.#revision = tree.revision + 1
     this.#sequenceBefore = tree.sequence
   }
@@ -283,10 +285,11 @@ export class Edit {
     const after = before + BigInt(delta)
     if (!fitsCounter(after)) return { code: 'counter-overflow', sum: `${before}` }
     const sum = `${after}`
+    const kept = this.#addKeepsExpiry ? key?.expiresAt : undefined
     const done =
       key === undefined
         ? this.#add(path, encodeSum(sum), { ...persistent, ttlMs })
-        : this.#put(key.path, encodeSum(sum), key, key)
+        : this.#put(key.path, encodeSum(sum), key, key, key.version + 1, kept)
     return 'code' in done ? done : { ...done, sum }
   }
 
@@ -319,11 +322,10 @@ export class Edit {
     kind: Kind,
     before: KeyValue | undefined,
     version = (before?.version ?? 0) + 1,
+    expiresAt = kind.ttlMs === undefined ? undefined : this.#time + kind.ttlMs,
   ): StepOutcome {
     const { owner, isContainer, ttlMs } = kind
     const revision = this.#revision
-    // Every change restarts the time to live.
-    const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs
     const key = { path, value, version, revision, owner, isContainer, ttlMs, expiresAt }
     const type = before === undefined ? 'create' : 'update'
     if (before === undefined) this.#noteMissingParents(path)

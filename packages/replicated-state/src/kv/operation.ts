@@ -22,7 +22,7 @@ export type KeyOperation =
       readonly sequential?: true
       /** The key is deleted when the last key below it is. */
       readonly container?: true
-      /** The key is deleted this many milliseconds of log time after its last change. */
+      /** The key is deleted this many milliseconds of log time after it was last set. */
       readonly ttlMs?: number
     }
   /** Creates the key if it is missing. `ifVersion: 0` means that the key must not exist. */
@@ -47,7 +47,7 @@ export type KeyOperation =
       readonly ifVersion?: number
       readonly recursive?: true
     }
-  /** Adds to the number in a key, or to 0 if the key is missing. */
+  /** Adds to the number in a key, or to 0 if the key is missing. See `addKeepsExpiry` in the limits. */
   | {
       readonly type: 'add'
       readonly path: string

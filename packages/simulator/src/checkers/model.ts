@@ -53,7 +53,12 @@ export type DirectoryStep =
       readonly value: string
       readonly ephemeral: boolean
     }
-  | { readonly type: 'add'; readonly path: string; readonly delta: string }
+  | {
+      readonly type: 'add'
+      readonly path: string
+      readonly delta: string
+      readonly timed?: boolean
+    }
   | { readonly type: 'check'; readonly path: string; readonly ifVersion: number }
 
 /** The response to a write. `outcome` is `ok` or the error code. */
@@ -183,7 +188,7 @@ function perform(
   }
   const isEphemeral = key?.isEphemeral ?? (type === 'create' && step.ephemeral)
   const isContainer = key?.isContainer ?? (type === 'create' && step.container)
-  const isTimed = key?.isTimed ?? (type === 'create' && step.timed)
+  const isTimed = key?.isTimed ?? ((type === 'create' || type === 'add') && step.timed === true)
   const value = type === 'add' ? sumOf(key?.value, step.delta) : step.value
   next.set(path, { value, version, isEphemeral, isContainer, isTimed })
   return version

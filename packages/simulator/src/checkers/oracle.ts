@@ -12,7 +12,7 @@ import {
   type Step,
   stepsOf,
 } from '@quorate/replicated-state'
-import { firstValueOf, textOf } from '../workload/history.ts'
+import { firstValueOf, textOf, valueOfAddend } from '../workload/history.ts'
 import { refusalOfSum, sumOf } from './model.ts'
 import { StoreSpace } from './store-space.ts'
 
@@ -26,6 +26,8 @@ export interface OracleKey {
   readonly ttlMs: number | undefined
   /** In log time. */
   readonly expiresAt: number | undefined
+  /** The write from which the time to live counts: the value that identifies it, and its revision. */
+  readonly timedBy: { readonly value: Uint8Array; readonly revision: number }
 }
 
 export interface OracleSession {
@@ -100,6 +102,7 @@ export class Oracle {
   #sequence = 0
   /** The log time. */
   #time = 0
+  #addKeepsExpiry = false
 
   /** `storeBytes` limits the total size of all keys, until a configuration sets another limit. */
   constructor(heard: OracleListener, storeBytes: number) {
@@ -147,7 +150,8 @@ export class Oracle {
         this.#expire()
         return
       case 'configuration': {
-        const { storeBytes, hasReserve = false } = limitsOf(entry.configuration.settings)
+        const { storeBytes, hasReserve = false, ...rules } = limitsOf(entry.configuration.settings)
+        this.#addKeepsExpiry = rules.addKeepsExpiry === true
         this.space.configure(storeBytes, hasReserve, this.keys.values())
         return
       }
@@ -276,9 +280,13 @@ export class Oracle {
     const { owner, isContainer, ttlMs } = key && type !== 'put' ? key : kindFrom(step, session)
     const revision = this.revision + 1
     const version = (key?.version ?? 0) + 1
-    const expiresAt = ttlMs === undefined ? undefined : this.#time + ttlMs
+    const restarted = {
+      expiresAt: ttlMs === undefined ? undefined : this.#time + ttlMs,
+      timedBy: { value: type === 'add' ? valueOfAddend(step.delta) : value, revision },
+    }
+    const { expiresAt, timedBy } = key && type === 'add' && this.#addKeepsExpiry ? key : restarted
     if (type === 'create' && step.sequential) this.#sequence = Number(path.slice(-16))
-    const kind = { owner, isContainer, ttlMs, expiresAt }
+    const kind = { owner, isContainer, ttlMs, expiresAt, timedBy }
     this.keys.set(path, { path, value, version, revision, ...kind })
     keys.push(type === 'add' ? { path, version, sum: textOf(value) } : { path, version })
     changes.push({ type: key === undefined ? 'create' : 'update', path, value, version, revision })

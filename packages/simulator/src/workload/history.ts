@@ -112,6 +112,11 @@ export function firstValueOf(operation: Operation): Uint8Array | undefined {
   return undefined
 }
 
+/** The value that identifies an addition. The last digits of its addend are its number. */
+export function valueOfAddend(delta: string): Uint8Array {
+  return valueFor(Math.abs(Number(delta.slice(-15))))
+}
+
 export function textOf(value: Uint8Array): string {
   const start = value[0] === padding ? value.lastIndexOf(padding) + 1 : 0
   return String.fromCharCode(...value.subarray(start))

@@ -1,5 +1,5 @@
 /**
- * S6: a key with a time to live does not expire before that time has passed since its last change,
+ * S6: a key with a time to live does not expire before that time has passed since it was last set,
  * in true time and within the drift bound, across leader changes. It expires soon afterwards, once
  * one leader has led for that long. Other checkers compare expiries with the log; this one uses
  * true time, which no peer can read.
@@ -28,13 +28,13 @@ export class Expiries implements Observer {
   }
 
   /**
-   * The oracle calls this when it first learns that the key has expired. The key's last change
-   * cannot have been appended before it was submitted.
+   * The oracle calls this when it first learns that the key has expired. The write that started its
+   * time cannot have been appended before it was submitted.
    */
-  onExpired({ path, value, ttlMs = 0 }: OracleKey): void {
+  onExpired({ path, timedBy, ttlMs = 0 }: OracleKey): void {
     const { world, plan } = this.#simulation
     this.#simulation.count('key-expired')
-    const write = this.#history.writeOf(value)
+    const write = this.#history.writeOf(timedBy.value)
     if (write === undefined) return
     const livedMs = world.now - write.calledAt
     if (livedMs >= ttlMs / (1 + plan.timing.driftBound)) return
@@ -51,12 +51,12 @@ export class Expiries implements Observer {
   readonly onVerdict = (): void => {
     const { world, plan } = this.#simulation
     const oracle = this.#oracle()
-    for (const { path, ttlMs, revision } of oracle.keys.values()) {
+    for (const { path, ttlMs, timedBy } of oracle.keys.values()) {
       if (ttlMs === undefined) continue
-      const changedAt = oracle.revisions[revision]?.committedAt ?? 0
+      const changedAt = oracle.revisions[timedBy.revision]?.committedAt ?? 0
       const passedMs = world.now - Math.max(changedAt, this.#ledSince)
       if (passedMs <= ttlMs / (1 - plan.timing.driftBound) + graceMs) continue
-      const text = `${path} still exists ${passedMs.toFixed(1)} ms after its last change or the last election`
+      const text = `${path} still exists ${passedMs.toFixed(1)} ms after it was last set, or after the last election`
       this.#simulation.report('S6', `${text}, its time to live is ${ttlMs} ms`)
     }
   }

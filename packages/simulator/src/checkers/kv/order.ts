@@ -185,7 +185,7 @@ function ofStep(step: Step, name: string | undefined): DirectoryStep | undefined
     case 'delete':
       return { type, path, ifVersion: step.ifVersion, recursive: step.recursive === true }
     case 'add':
-      return { type, path, delta: step.delta }
+      return { type, path, delta: step.delta, timed: step.ttlMs !== undefined }
     case 'check':
       return { type, path, ifVersion: step.version }
     // Revisions span the whole store, so `ofWrite` leaves these checks to the oracle.

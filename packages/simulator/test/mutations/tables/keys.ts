@@ -49,8 +49,9 @@ export const keyMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/kv/edit.ts',
-        find: 'ttlMs === undefined ? undefined : this.#time + ttlMs',
-        replace: 'before?.expiresAt ?? (ttlMs === undefined ? undefined : this.#time + ttlMs)',
+        find: 'kind.ttlMs === undefined ? undefined : this.#time + kind.ttlMs',
+        replace:
+          'before?.expiresAt ?? (kind.ttlMs === undefined ? undefined : this.#time + kind.ttlMs)',
       },
     ],
     // Reads, writes and watches then find the key deleted, although the log says that it exists.
@@ -63,8 +64,8 @@ export const keyMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/kv/edit.ts',
-        find: 'this.#put(key.path, encodeSum(sum), key, key)',
-        replace: 'this.#put(key.path, encodeSum(String(before)), key, key)',
+        find: 'this.#put(key.path, encodeSum(sum), key, key,',
+        replace: 'this.#put(key.path, encodeSum(String(before)), key, key,',
       },
     ],
     // Later sums, watches and reads then show the old number.
@@ -81,6 +82,20 @@ export const keyMutations: readonly Mutation[] = [
         replace: 'continue',
       },
     ],
+    plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
+  },
+  {
+    invariant: 'L3',
+    name: "an addition restarts a counter's time to live",
+    edits: [
+      {
+        file: 'replicated-state/src/kv/edit.ts',
+        find: 'key.version + 1, kept)',
+        replace: 'key.version + 1)',
+      },
+    ],
+    // Later sums, watches and reads then show a counter that the log has deleted.
+    alsoSeenBy: ['S3', 'W1', 'S4', 'S6'],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
   },
 ]

@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict'
+import { defaultLimits, Replica } from '../../src/index.ts'
+import { decodeSnapshot } from '../../src/snapshot/reader.ts'
+import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
+
+const limitsOf = ([isEnabled]) => ({ ...defaultLimits, ...(isEnabled && { addKeepsExpiry: true }) })
+
+describe('an addition to a key with a time to live', () => {
+  it('restarts it until the entry that enables the feature, and then keeps it, also after a snapshot', () => {
+    let replica = new Replica(undefined, limitsOf)
+    const configure = (isEnabled) => {
+      const configuration = {
+        foundingId: 'f',
+        voters: ['a'],
+        seats: 1,
+        settings: Uint8Array.of(isEnabled),
+      }
+      replica.apply({ type: 'configuration', term: 1, configuration })
+    }
+    let sequence = 0
+    const expiryAfter = (time, operation) => {
+      replica.apply({
+        type: 'operation',
+        term: 1,
+        session: 2,
+        sequence: ++sequence,
+        acknowledged: 0,
+        time,
+        operation,
+      })
+      return replica.tree.get('/n').expiresAt
+    }
+    const add = { type: 'add', path: '/n', delta: '1', ttlMs: 1_000 }
+    configure(0)
+    const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
+    replica.apply({ type: 'open-session', term: 1, session })
+    assert.deepEqual([expiryAfter(10, add), expiryAfter(20, add)], [1_010, 1_020])
+    configure(1)
+    assert.equal(expiryAfter(30, add), 1_020)
+    replica = decodeSnapshot(encodeSnapshot(replica), limitsOf)
+    assert.equal(expiryAfter(40, add), 1_020)
+    assert.equal(expiryAfter(50, { type: 'set', path: '/n', value: Buffer.from('7') }), 1_050)
+  })
+})
