@@ -7,6 +7,7 @@ import { counted, shownBytes } from '../terminal/text.ts'
 import type { Contents, SavedKey } from './contents.ts'
 import type { Backup } from './format.ts'
 import { isMarker, isReceipt, markerValue, restoreMarker, subtreeOfMarker } from './markers.ts'
+import { isOfRunningRecipe, isUnlabelledItem } from './queues.ts'
 import { describeReplacement } from './replacement.ts'
 import { isWithin } from './scope.ts'
 import { lastingKeys, nodePathsOf, storeBytesOf } from './selection.ts'
@@ -18,6 +19,8 @@ export interface Target {
   readonly maxStoreBytes: number
   /** Whether the user allows the loss of existing keys. */
   readonly mayReplace: boolean
+  /** Whether the keys of running recipes stay, and the saved ones join them. @default false */
+  readonly merges?: boolean
   /** Whether the cluster will keep a record for each node. @default false */
   readonly hasRecords?: boolean
   /** The only part to check and replace. @default '/' */
@@ -52,7 +55,11 @@ export function* planRestore(backup: Omit<Backup, 'header'>, target: Target): Sl
   const { existing, isKept, isRestored } = yield* compare(backup, target)
   const isResumed = marker === markerValue(backup.sha256, subtree)
   // The application may have written since the restore was interrupted.
-  const isForeign = (key: KeyValue) => !isReceipt(key.path) && !(isResumed && isRestored(key))
+  const isForeign = (key: KeyValue) => {
+    // A saved item that the queue already has would run twice.
+    if (staysIn(target, key)) return !isResumed && isUnlabelledItem(key.path) && isRestored(key)
+    return !isReceipt(key.path) && !(isResumed && isRestored(key))
+  }
   const foreign = mayReplace ? [] : yield* filtered(existing, isForeign)
   if (foreign.length > 0) {
     const found = `${counted(foreign.length, isResumed ? 'other key' : 'key')}, such as ${foreign[0]?.path}`
@@ -74,8 +81,16 @@ export function* planRestore(backup: Omit<Backup, 'header'>, target: Target): Sl
     const sizes = `${shownBytes(bytes)}, and the cluster's limit is ${shownBytes(maxStoreBytes)}`
     throw refusal(`the keys need ${sizes}; raise storeBytes with \`quorate reconfigure\``)
   }
-  const obsolete = yield* filtered(existing, (key) => !isKept(key))
+  const isObsolete = (key: KeyValue) =>
+    !(mayReplace ? isKept(key) : isRestored(key) || staysIn(target, key))
+  const obsolete = yield* filtered(existing, isObsolete)
   return obsolete.map(({ path }) => path).reverse()
+}
+
+function staysIn({ merges, subtree = rootPath }: Target, { path, owner }: KeyValue): boolean {
+  return (
+    merges === true && owner === undefined && isOfRunningRecipe(path) && isWithin(path, subtree)
+  )
 }
 
 /** A queue's pause stays until the restore ends, or its workers would start items that it replaces. */
@@ -133,8 +148,13 @@ function ephemeralKeys(keys: readonly KeyValue[]): KeyValue[] {
 
 /** The size of the store just before the restore ends. */
 export function* neededBytes({ keys, parents = [] }: Contents, target: Target): Sliced<number> {
-  const pauses = yield* filtered(target.keys, ({ path }) => isPause(path))
-  const all = [keys, ephemeralKeys(target.keys), pauses].flat()
+  const saved = yield* byPath(target.merges === true ? keys : [])
+  const isExtra = (key: KeyValue) => {
+    if (!staysIn(target, key)) return isPause(key.path)
+    const same = saved.get(key.path)
+    return same === undefined || Buffer.compare(same.value, key.value) !== 0
+  }
+  const all = [keys, ephemeralKeys(target.keys), yield* filtered(target.keys, isExtra)].flat()
   const { subtree = rootPath, keptBytes = 0 } = target
   const otherBytes = keptBytes + markerBytes + Buffer.byteLength(markerValue('', subtree))
   if (target.hasRecords !== true) return (yield* storeBytesOf(all)) + otherBytes

@@ -2,6 +2,8 @@
  * Writes a checked backup to a running cluster. The store can be far larger than a transaction, so
  * a restore is not atomic. Instead every step can be repeated, and a marker key shows until the
  * last step that the restore is unfinished.
+ *
+ * The application runs meanwhile. Without `mayReplace`, no key that it writes is overwritten.
  */
 import { tokenOf } from '@quorate/kernel'
 import { type Cursor, realTime } from '@quorate/peer'
@@ -22,6 +24,7 @@ import type { Header } from './format.ts'
 import { lossOfKeysOnly, oldBackupWarning } from './losses.ts'
 import { markerValue, restoreMarker, restoreOwner } from './markers.ts'
 import { isPause, neededBytes, planRestore, refusal, replacementOf, type Target } from './plan.ts'
+import { besideNewItems, isOfRunningRecipe, isUnlabelledItem, queueKeysOf } from './queues.ts'
 import { safeCounters } from './safe-counters.ts'
 import { confine, isWithin, splitAncestors } from './scope.ts'
 import { countersFor } from './tokens.ts'
@@ -29,6 +32,7 @@ import { filtered, inTurns } from './turns.ts'
 import {
   accessTo,
   deleteKeys,
+  type OnKept,
   operate,
   raiseCounters,
   type Writer,
@@ -67,6 +71,30 @@ const maxSessions = 3
 /** Returns a warning if the cluster has not got everything that its clients could see before. */
 export async function restore(restoring: Restoring): Promise<string | undefined> {
   await requireFit(restoring)
+  const kept = new Set<string>()
+  const onKept = restoring.mayReplace ? undefined : noteKept(restoring, kept)
+  const warning = await inSessions(restoring, onKept)
+  if (kept.size === 0) return warning
+  const [first] = kept
+  const problem = `the application wrote ${counted(kept.size, 'key')} of the backup meanwhile, such as ${first}`
+  const advice = `to overwrite one with its saved value, pass --subtree PATH --replace`
+  throw new Failure(exitCodes.failed, `${problem}; all other keys are restored; ${advice}`)
+}
+
+function noteKept({ backup }: Restoring, kept: Set<string>): OnKept {
+  return (path) => {
+    // Applications may run during a restore, but not during the import of their nodes.
+    if (backup.header === undefined) {
+      throw new Failure(
+        exitCodes.failed,
+        `a client has written ${path} meanwhile; stop that client`,
+      )
+    }
+    if (!isOfRunningRecipe(path) || isUnlabelledItem(path)) kept.add(path)
+  }
+}
+
+async function inSessions(restoring: Restoring, onKept?: OnKept): Promise<string | undefined> {
   let hasWritten = false
   for (let sessions = 1; ; sessions++) {
     let session: AbortSignal | undefined
@@ -74,7 +102,7 @@ export async function restore(restoring: Restoring): Promise<string | undefined>
       session = await excludeOthers(restoring)
       const { confined, plan } = await begin(restoring, session)
       hasWritten = true
-      await write(whileHeld(confined, session), plan)
+      await write(whileHeld(confined, session), plan, onKept)
       return warningOf(restoring.backup, plan)
     } catch (error) {
       const mayResume = session?.aborted && sessions < maxSessions && !restoring.signal?.aborted
@@ -120,6 +148,7 @@ async function begin(
   const plan = await prepare(confined, found)
   const loss = mayReplace ? await inTurns(replacementOf(contents, found), signal) : undefined
   if (loss !== undefined) restoring.announce?.(`--replace is about to ${loss}`)
+  if (!mayReplace) await ask((options) => peer.features.enable('restore-keeps-keys', options))
   // Tokens rise first, so that no holder ever sees restored data with a token from before.
   await raiseTokens(confined, cursor)
   return { confined, plan }
@@ -129,6 +158,10 @@ function unfinished(error: unknown): Failure {
   const { exitCode, message } = failureOf(error)
   const text = `the restore is unfinished: ${message}. Run the same command again to finish it`
   return new Failure(exitCode || exitCodes.failed, text)
+}
+
+function merges({ backup, mayReplace }: Restoring): boolean {
+  return !mayReplace && backup.header !== undefined
 }
 
 function isOld({ header }: Restoring['backup']): boolean {
@@ -142,6 +175,7 @@ async function prepare(restoring: Restoring, found: Found): Promise<Plan> {
   const targetFor = (method: Method) => ({
     ...found,
     mayReplace,
+    merges: merges(restoring),
     maxStoreBytes: view.settings.limits.storeBytes,
     hasRecords:
       view.state.replica.records.areKept ||
@@ -210,18 +244,23 @@ async function raiseTokens(restoring: Restoring, cursor: Cursor): Promise<void> 
   await ask((options) => peer.advance({ ...counters, ...options }))
 }
 
-async function write(restoring: Restoring, { method, obsolete }: Plan): Promise<void> {
+async function write(
+  restoring: Restoring,
+  { method, obsolete }: Plan,
+  onKept?: OnKept,
+): Promise<void> {
   const { peer, backup, ask, subtree = rootPath } = restoring
   const marker = Buffer.from(markerValue(backup.sha256, subtree))
+  const isResumed = marker.equals(peer.state.local.get(restoreMarker)?.value ?? Buffer.alloc(0))
   await ask((options) => peer.state.set(restoreMarker, marker, options))
   const pauses = await inTurns(filtered(obsolete, isPause), restoring.signal)
   const others = filtered(obsolete, (path) => !isPause(path))
   await deleteKeys(restoring, await inTurns(others, restoring.signal))
   const { ancestors, own } = await inTurns(splitAncestors(backup, subtree), restoring.signal)
+  const contents = async () => (merges(restoring) ? await merged(restoring, own, isResumed) : own)
   if (method === 'nodes') {
     await createAncestors(restoring, ancestors)
-    // Applications may run during a restore, but not during the import of their nodes.
-    await writeNodes(restoring, own, restoring.mayReplace || backup.header !== undefined)
+    await writeNodes(restoring, await contents(), onKept)
     await raiseAncestorCounters(restoring, ancestors)
     // An ordinary deletion would change the restored Stat of the root.
     for (const path of pauses) await operate(restoring, { deleted: [path] })
@@ -232,7 +271,7 @@ async function write(restoring: Restoring, { method, obsolete }: Plan): Promise<
     restoring,
     keysAbove.map(({ record: _record, ...key }) => key),
   )
-  await writeKeys(restoring, own.keys)
+  await writeKeys(restoring, (await contents()).keys, onKept)
   if (method === 'counters') {
     const counters = safeCounters(backup.keys, backup.header?.revision ?? 0)
     const all = await inTurns(counters, restoring.signal)
@@ -243,6 +282,20 @@ async function write(restoring: Restoring, { method, obsolete }: Plan): Promise<
   }
   await deleteKeys(restoring, pauses)
   await ask((options) => peer.state.delete(restoreMarker, options))
+}
+
+/** Reserves the numbers of the saved items, and then gives way to the items that were put before. */
+async function merged(restoring: Restoring, own: Contents, isResumed: boolean): Promise<Contents> {
+  const { peer, backup, signal } = restoring
+  const queues = await inTurns(queueKeysOf(own.keys), signal)
+  if (queues.size === 0) return own
+  const keys = [...queues.values()].map(({ record: _record, ...key }) => key)
+  await writeNodes({ ...restoring, progress: () => {} }, { keys }, () => {})
+  const { tree } = accessTo(peer).view.state
+  return await inTurns(
+    besideNewItems(own, { tree, queues, sha256: backup.sha256, isResumed }),
+    signal,
+  )
 }
 
 function warningOf(backup: Restoring['backup'], { method, reason }: Plan): string | undefined {

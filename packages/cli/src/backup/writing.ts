@@ -2,11 +2,16 @@
 import { setImmediate } from 'node:timers/promises'
 import { type Peer, realTime } from '@quorate/peer'
 import { internalsOf, type NodeAccess } from '@quorate/peer/internal'
-import { type MinCounter, maxWholeNodes, type RestoreOperation } from '@quorate/replicated-state'
-import { exitCodes, Failure, hasCode } from '../failure.ts'
-import { batchesOf, inWritingOrder } from './batches.ts'
+import {
+  type MinCounter,
+  maxWholeNodes,
+  type RestoreOperation,
+  type WholeNode,
+  wouldOverwrite,
+} from '@quorate/replicated-state'
+import { hasCode } from '../failure.ts'
+import { asWholeNode, batchesOf, inWritingOrder } from './batches.ts'
 import type { Contents, SavedKey } from './contents.ts'
-import { isReceipt } from './markers.ts'
 import { inTurns } from './turns.ts'
 
 type AbortOptions = { readonly signal: AbortSignal }
@@ -40,36 +45,60 @@ export async function deleteKeys(writer: Writer, paths: readonly string[]): Prom
   )
 }
 
-/** Writes only values and kinds, with the operations that every release has. */
-export async function writeKeys(writer: Writer, keys: readonly SavedKey[]): Promise<void> {
+/** Gets the path of a saved key that is not written, because the cluster has another one there. */
+export type OnKept = (path: string) => void
+
+/** Writes only values and kinds. With `onKept`, it overwrites no key. */
+export async function writeKeys(
+  writer: Writer,
+  keys: readonly SavedKey[],
+  onKept?: OnKept,
+): Promise<void> {
   const ordered = await inTurns(inWritingOrder(keys, presentBytesIn(writer.peer)), writer.signal)
-  await inBatches(writer, 'Restoring', ordered, (key, options) => write(writer.peer, key, options))
+  await inBatches(writer, 'Restoring', ordered, (key, options) =>
+    write(writer.peer, key, options, onKept),
+  )
 }
 
-/** Waits for each operation, so that no node is written if the write of its parent failed. */
+/**
+ * Waits for each operation, so that no node is written if the write of its parent failed. With
+ * `onKept`, it overwrites no key.
+ */
 export async function writeNodes(
   writer: Writer,
   contents: Contents,
-  mayOverwrite: boolean,
+  onKept?: OnKept,
 ): Promise<void> {
   let done = 0
   const batches = await inTurns(batchesOf(contents, presentBytesIn(writer.peer)), writer.signal)
   for (const nodes of batches) {
-    if (!mayOverwrite) requireUnwritten(writer.peer, nodes)
-    await operate(writer, { nodes })
+    await (onKept ? writeBesideKeys(writer, nodes, onKept) : operate(writer, { nodes }))
     done += nodes.filter(({ version }) => version > 0).length
     if (done > 0) writer.progress('Restoring', done, contents.keys.length)
   }
 }
 
-/** The plan found no other value at these paths, so a client has written any that is there now. */
-function requireUnwritten(peer: Peer, nodes: readonly SavedKey[]): void {
-  const { tree } = accessTo(peer).view.state
-  for (const { path, value } of nodes) {
-    const present = tree.get(path)
-    if (present === undefined || isReceipt(path) || Buffer.compare(present.value, value) === 0)
-      continue
-    throw new Failure(exitCodes.failed, `a client has written ${path} meanwhile; stop that client`)
+/** Without the feature, only this replica's check protects a key, and it lags by a round trip. */
+async function writeBesideKeys(
+  writer: Writer,
+  batch: readonly WholeNode[],
+  onKept: OnKept,
+): Promise<void> {
+  const { peer } = writer
+  const condition = peer.features.has('restore-keeps-keys') && ({ keepsKeys: true } as const)
+  for (let nodes = batch; ; ) {
+    const { tree } = accessTo(peer).view.state
+    nodes = nodes.filter((node) => {
+      const isKept = wouldOverwrite(node, tree.get(node.path))
+      if (isKept && node.version > 0) onKept(node.path)
+      return !isKept
+    })
+    try {
+      return await operate(writer, { nodes, ...condition })
+    } catch (error) {
+      // This replica now has the key that was in the way.
+      if (!hasCode(error, 'ERR_QUORATE_KEY_EXISTS')) throw error
+    }
   }
 }
 
@@ -89,16 +118,10 @@ export async function raiseCounters(writer: Writer, all: readonly MinCounter[]):
 
 export async function operate(
   { peer, ask }: Writer,
-  changes: Partial<Pick<RestoreOperation, 'nodes' | 'counters' | 'deleted'>>,
+  changes: Partial<Pick<RestoreOperation, 'nodes' | 'counters' | 'deleted' | 'keepsKeys'>>,
 ): Promise<void> {
-  const { nodes = [], counters = [], deleted = [] } = changes
-  const operation = {
-    type: 'restore',
-    wallMs: realTime.dateNow(),
-    nodes,
-    counters,
-    deleted,
-  } as const
+  const empty = { nodes: [], counters: [], deleted: [] }
+  const operation = { type: 'restore', wallMs: realTime.dateNow(), ...empty, ...changes } as const
   await ask(({ signal }) => accessTo(peer).restore(operation, signal))
 }
 
@@ -108,16 +131,22 @@ function presentBytesIn(peer: Peer): (path: string) => number {
 }
 
 /** Never uses a plain `set`, which would make a persistent key of a TTL key that has just expired. */
-async function write({ state }: Peer, key: SavedKey, options: AbortOptions): Promise<unknown> {
+async function write(
+  { state }: Peer,
+  key: SavedKey,
+  options: AbortOptions,
+  onKept?: OnKept,
+): Promise<unknown> {
   const { path, value, isContainer, ttlMs } = key
   for (;;) {
     const present = state.local.get(path)
+    if (onKept && wouldOverwrite(asWholeNode(key), present)) return onKept(path)
     // Leave an equal key alone, so that its watchers see no change.
     if (present && ttlMs === undefined && Buffer.compare(present.value, value) === 0) return
     try {
       return present === undefined
         ? await state.create(path, value, { ...options, container: isContainer, ttlMs })
-        : await state.set(path, value, { ...options, ifVersion: present.version })
+        : await state.set(path, value, { ...options, ifRevision: present.revision })
     } catch (error) {
       const isRace =
         hasCode(error, 'ERR_QUORATE_KEY_EXISTS') || hasCode(error, 'ERR_QUORATE_VERSION_MISMATCH')

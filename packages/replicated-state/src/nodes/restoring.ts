@@ -17,7 +17,7 @@ interface Restored extends Edited {
 
 export function applyRestore(
   state: Restored,
-  { nodes, counters, deleted, wallMs }: RestoreOperation,
+  { nodes, counters, deleted, wallMs, keepsKeys }: RestoreOperation,
 ): { readonly outcome: Outcome; readonly batch?: ChangeBatch | undefined } {
   const { tree, records, epoch, time } = state
   const needsRecords = counters.length > 0 || nodes.some(({ record }) => record !== undefined)
@@ -30,6 +30,8 @@ export function applyRestore(
   }
   const lastZxid = tokenOf(epoch, tree.revision)
   for (const [step, node] of nodes.entries()) {
+    if (keepsKeys && wouldOverwrite(node, tree.get(node.path)))
+      return refuse({ code: 'key-exists', step })
     const isAhead = node.record !== undefined && highestZxid(node.record) > lastZxid
     const error = isAhead ? zxidAhead : write(state, edit, node)
     if (error !== undefined) return refuse({ ...error, step })
@@ -61,6 +63,14 @@ function write({ tree, records }: Restored, edit: Edit, node: WholeNode): StepEr
   if (version > 0 && !isSameKey(node, key)) edit.restore(node, key)
   if (existed && record !== undefined) edit.records?.overwrite(node, record)
   return undefined
+}
+
+/** Whether the key at the node's path has another value or kind. */
+export function wouldOverwrite(node: WholeNode, key: KeyValue | undefined): boolean {
+  if (key === undefined) return false
+  const isSameKind = key.isContainer === node.isContainer && key.ttlMs === node.ttlMs
+  const isSame = isSameKind && key.owner === undefined && equals(key.value, node.value)
+  return node.version === 0 || !isSame
 }
 
 function isSameKey(node: WholeNode, key: KeyValue | undefined): boolean {

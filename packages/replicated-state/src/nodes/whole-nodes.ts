@@ -43,6 +43,8 @@ export interface RestoreOperation {
   readonly counters: readonly MinCounter[]
   /** Keys to delete if they exist. The Stat of a restored parent does not show the deletion. */
   readonly deleted: readonly string[]
+  /** Refuses a node that `wouldOverwrite` a key. It needs the feature `restore-keeps-keys`. */
+  readonly keepsKeys?: true
 }
 
 const maxZxid = 2n ** 63n - 1n

@@ -5,8 +5,15 @@ import type { RestoreOperation, WholeNode } from '../nodes/whole-nodes.ts'
 import type { WholeNode as WireNode, Restore as WireRestore } from './generated/wire.js'
 import { isNumber } from './ranges.ts'
 
-export function wireRestore({ wallMs, nodes, counters, deleted }: RestoreOperation): WireRestore {
-  return { wallMs, nodes: nodes.map(wireNode), counters: [...counters], deleted: [...deleted] }
+export function wireRestore(restore: RestoreOperation): WireRestore {
+  const { wallMs, nodes, counters, deleted, keepsKeys = false } = restore
+  return {
+    wallMs,
+    nodes: nodes.map(wireNode),
+    counters: [...counters],
+    deleted: [...deleted],
+    keepsKeys,
+  }
 }
 
 /** The encoder skips the fields that are missing. */
@@ -19,10 +26,17 @@ function wireNode(node: WholeNode): WireNode {
 
 /** The numbers of a node are checked when the operation is applied. */
 export function readRestore(wire: WireRestore): RestoreOperation | undefined {
-  const { wallMs, nodes, counters, deleted } = wire
+  const { wallMs, nodes, counters, deleted, keepsKeys } = wire
   const read = nodes.map(readNode)
   if (!isNumber(wallMs) || !read.every((node) => node !== undefined)) return undefined
-  return { type: 'restore', wallMs, nodes: read, counters, deleted }
+  return {
+    type: 'restore',
+    wallMs,
+    nodes: read,
+    counters,
+    deleted,
+    ...(keepsKeys && { keepsKeys }),
+  }
 }
 
 function readNode(wire: WireNode): WholeNode | undefined {

@@ -72,6 +72,20 @@ class Log {
 }
 
 describe('Restoring whole nodes', () => {
+  it('with keepsKeys, changes nothing if a key has another value or kind', () => {
+    const log = new Log()
+    const keepsKeys = { keepsKeys: true } as const
+    log.operate({ type: 'set', path: '/a', value })
+    const other = { ...nodeAt('/a'), value: Uint8Array.of(2) }
+    for (const node of [other, { ...nodeAt('/a'), ttlMs: 5 }, nodeAt('/a', {}, 0)]) {
+      const { error } = log.restore([nodeAt('/b'), node], keepsKeys)
+      assert.deepEqual([error, log.replica.tree.size], [{ code: 'key-exists', step: 1 }, 1])
+    }
+    assert.equal(log.restore([nodeAt('/b'), nodeAt('/a')], keepsKeys).error, undefined)
+    assert.equal(log.restore([other]).error, undefined)
+    assert.equal(log.replica.tree.get('/a')?.value[0], 2)
+  })
+
   it('keeps the original zxids through a snapshot, until a change after a recovery', () => {
     const log = new Log()
     log.restore([nodeAt('/a'), nodeAt('/a/b')])

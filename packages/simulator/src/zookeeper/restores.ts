@@ -46,5 +46,12 @@ function restoreOf(saved: number): Operation {
   }
   const { open, implicit, private: hidden } = restoredPaths
   const nodes = [nodeAt(open), nodeAt(implicit, ownerOnly), nodeAt(hidden, ownerOnly)]
-  return { type: 'restore', wallMs: 1, nodes, counters: [], deleted: [] }
+  return {
+    type: 'restore',
+    wallMs: 1,
+    nodes,
+    counters: [],
+    deleted: [],
+    ...(saved % 3 === 0 && { keepsKeys: true }),
+  }
 }

@@ -645,6 +645,7 @@ export interface Restore {
     nodes: WholeNode[];
     deleted: string[];
     counters: MinCounter[];
+    keepsKeys: boolean;
 }
 export declare namespace Restore {
     const codec: () => Codec<Restore, Partial<Restore>>;

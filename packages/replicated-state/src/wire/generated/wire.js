@@ -4620,6 +4620,10 @@ export var Restore;
                         MinCounter.codec().encode(value, w);
                     }
                 }
+                if ((obj.keepsKeys != null && obj.keepsKeys !== false)) {
+                    w.uint32(40);
+                    w.bool(obj.keepsKeys);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -4628,7 +4632,8 @@ export var Restore;
                     wallMs: 0,
                     nodes: [],
                     deleted: [],
-                    counters: []
+                    counters: [],
+                    keepsKeys: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -4661,6 +4666,10 @@ export var Restore;
                             obj.counters.push(MinCounter.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.counters$
                             }));
+                            break;
+                        }
+                        case 5: {
+                            obj.keepsKeys = reader.bool();
                             break;
                         }
                         default: {
