@@ -2,7 +2,7 @@
  * An update fenced by a token column. One statement compares and writes, so it is atomic. It works
  * with any driver, because the result is only SQL text and values.
  */
-import { requireRule } from '@quorate/peer/stateless'
+import { requireFields, requireRule } from '@quorate/peer/stateless'
 import { isToken } from './header.ts'
 import { conditionName, sqlName } from './sql-names.ts'
 
@@ -45,6 +45,15 @@ const identifier = /^[A-Za-z_][A-Za-z0-9_]*(\.[A-Za-z_][A-Za-z0-9_]*)?$/
  * @throws QuorateError ERR_QUORATE_OPTION: a name has special characters, or `where` is empty.
  */
 export function fencedUpdate(update: FencedUpdate): Statement {
+  requireFields(undefined, update, [
+    'table',
+    'where',
+    'set',
+    'token',
+    'fenceColumn',
+    'placeholder',
+    'quote',
+  ])
   const { table, where, set, token, fenceColumn = 'fence', placeholder = '$1' } = update
   requireRule('token', token, isToken(token), 'a bigint from 0 to 2^63 - 1')
   const isPlaceholder = placeholder === '$1' || placeholder === '?'

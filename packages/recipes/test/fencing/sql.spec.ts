@@ -11,6 +11,11 @@ const update: FencedUpdate = {
 }
 
 describe('a fenced row', () => {
+  it('refuses an unknown option', () => {
+    const update = { table: 't', where: { id: 1 }, set: {}, token: 1n, fencecolumn: 'epoch' }
+    assert.throws(() => fencedUpdate(update), /fencecolumn must be left out .*fenceColumn/)
+  })
+
   it('is compared and written in one statement', () => {
     assert.deepEqual(fencedUpdate(update), {
       text: 'UPDATE accounts SET balance = $1, fence = $2 WHERE id = $3 AND region = $4 AND fence <= $5',
