@@ -43,6 +43,18 @@ describe('the baseline features in a cluster of 0.10.0', function () {
     assert.ok(old.features.has('zookeeper-2') && !old.features.has('reconfigure'))
   })
 
+  it("leave a counter's expiry as 0.10.0 has it, on both replicas", async () => {
+    const { state, features } = await join({})
+    await state.tryAdd('/n', 1n, { ttlMs: 60_000 })
+    const first = state.local.get('/n')?.expiresAt
+    await until('an addition has restarted the time', async () => {
+      await state.tryAdd('/n', 1n, { ttlMs: 60_000 })
+      return state.local.get('/n')?.expiresAt !== first
+    })
+    assert.equal(features.has('add-keeps-expiry'), false)
+    assert.deepEqual(await old.state.get('/n'), await state.get('/n'))
+  })
+
   it("come before an observer's first write, so a full store grants its lock", async () => {
     // A refused write would make 0.10.0 enable the reserve itself.
     await old.state.set('/data', new Uint8Array(limits.storeBytes - 600))
