@@ -7,6 +7,6 @@ module.exports = {
   timeout: 30_000,
   'forbid-only': true,
   'fail-zero': true,
-  require: [support('leftovers.ts'), support('unhandled-rejections.ts')],
+  require: [support('development.ts'), support('leftovers.ts'), support('unhandled-rejections.ts')],
   file: [support('working-directory.ts')],
 }

@@ -11,7 +11,7 @@ services:
       # The service's name resolves to the addresses of all its running containers.
       QUORATE_DNS: orders:7400
       QUORATE_DISCOVERY_LAG_MS: "5000"
-      QUORATE_LAN: "false"
+      QUORATE_DATA: memory
       QUORATE_LIMITS: storeBytes=16777216
       # Compose runs all replicas on one host, so that host's failure stops the cluster.
       # They have no volumes either, so a stop of all three loses the queue's items.

@@ -214,7 +214,7 @@ describe('sharedPeer', function () {
     it('the same peer again causes one warning, and a cluster in one process none', async () => {
       const program = `
         const { createPeer } = await import(${JSON.stringify(import.meta.resolve('quorate'))})
-        process.on('warning', ({ message }) => console.log(message))
+        process.stderr.write = (text) => process.stdout.write(text)
         const options = { cluster: '${uniqueCluster('again')}', bootstrap: { expect: 2 } }
         const peers = [await createPeer(options), await createPeer(options)]
         await Promise.all(peers.map((peer) => peer.ready()))

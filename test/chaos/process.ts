@@ -52,6 +52,7 @@ export async function runProcess<Reported>(
     worker,
     bootstrap: { expect },
     storage: { directory },
+    acceptRisks: ['temporary-storage'],
     ...(listen === undefined
       ? {}
       : { listen, crashEvidence: { trustedSubnets: [`${listen.host}/24`] } }),

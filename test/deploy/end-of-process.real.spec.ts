@@ -158,7 +158,8 @@ describe('a process with stopOnSignal', function () {
       const other = { cluster: '${uniqueCluster('other')}', discovery: { lan: false } }
       await createPeer({ ...other, stopOnSignal: true })
       const timer = setInterval(() => {}, 1_000)
-      process.once('warning', () => clearInterval(timer))
+      const write = process.stderr.write.bind(process.stderr)
+      process.stderr.write = (text) => (/still runs/.test(text) && clearInterval(timer), write(text))
       process.once('SIGTERM', function flushTraces() {})
       await untilSignal()`)
     assert.deepEqual(await app.ends(), { code: 0, signal: null }, app.output)

@@ -1,6 +1,6 @@
 /**
- * The risks of a peer's own process and machine, with their real causes. Each set-up also has the
- * example secret: once that is told, the other checks have had their turn, so a control needs no pause.
+ * The risks of a peer's own process and machine, with their real causes. Each set-up also runs a
+ * peer with a risk of its own, which starts later: once that is told, a control needs no pause.
  */
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
@@ -43,7 +43,8 @@ describe('the risks of a deployed peer', function () {
       QUORATE_CLUSTER: uniqueCluster('risks'),
       QUORATE_LISTEN: '127.0.0.1',
       QUORATE_LAN: 'false',
-      QUORATE_SECRET: 'at least sixteen characters',
+      QUORATE_SECRET: 'known to every peer of this test',
+      QUORATE_DATA: 'memory',
       ...variables,
     }
     const spaces = ['--pid', '--mount-proc', '--kill-child']
@@ -68,14 +69,11 @@ describe('the risks of a deployed peer', function () {
       )
     const stop = () => child.stdin.end() && closed
     const risks = async (expected = '') => {
-      await prints(new RegExp(`risk ${expected}`))
-      await prints(/risk example-secret/)
+      if (expected !== '') await prints(new RegExp(`risk ${expected}`))
+      await prints(/the witness has told/)
       child.stdin.write('\n')
       const [, names] = await prints(/has \[(.*)\]/)
       return names
-        .split(',')
-        .filter((name) => name !== 'example-secret')
-        .join()
     }
     const one = { disk, prints, risks, stop, output: () => output }
     running.push(one)
@@ -87,11 +85,14 @@ describe('the risks of a deployed peer', function () {
     const found = await Promise.all(
       rows.map(([script, variables, risk]) => start(script, variables).risks(risk)),
     )
+    for (const [i, [, , risk]] of rows.entries()) {
+      assert.equal(running[i].output().includes('refused: temporary'), risk === 'temporary-storage')
+    }
     const labelled = (risks) => rows.map(([script], i) => [script, risks[i]])
     assert.deepEqual(labelled(found), labelled(rows.map(([, , risk = '']) => risk)))
   }
 
-  it('include a directory that does not last', async () => {
+  it('include a directory that does not last, which is refused while it is new', async () => {
     const data = { QUORATE_DATA: '/mnt/data' }
     const emptyDir = '/mnt/volumes/kubernetes.io~empty-dir/data'
     // The sources and the built package may be on mounts of their own.
@@ -124,6 +125,12 @@ describe('the risks of a deployed peer', function () {
       [
         `mount --bind /mnt /var/tmp; exec ${node}`,
         { QUORATE_DATA: '/var/tmp/data' },
+        'temporary-storage',
+      ],
+      [
+        `mount -t tmpfs none /mnt; mkdir /mnt/upper /mnt/work /mnt/data
+        mount -t overlay overlay -o lowerdir=/etc,upperdir=/mnt/upper,workdir=/mnt/work /mnt/data; exec ${node}`,
+        { QUORATE_DATA: '/mnt/data/new' },
         'temporary-storage',
       ],
       // A later mount hides the tmpfs.

@@ -77,7 +77,7 @@ describe('a process with runAs', function () {
   it("never votes as a script, although it has a replica's variables and a vote is vacant", async () => {
     await using first = await createPeer({ cluster, bootstrap: 'auto' })
     await first.ready()
-    const env = { NODE_ENV: 'production', QUORATE_LISTEN: '127.0.0.1', QUORATE_BOOTSTRAP: 'auto' }
+    const env = { QUORATE_LISTEN: '127.0.0.1', QUORATE_BOOTSTRAP: 'auto' }
     const idOf = (one) => one.prints(/ready \w+\n/).then(() => /ready (\w+)/.exec(one.output)[1])
     const script = run(env, 'script', 'ready')
     await idOf(script)

@@ -74,7 +74,7 @@ describe('stopOnSignal with a WebSocket client that does not answer the close', 
       app.signal('SIGWINCH')
       assert.equal(await answer, 'done')
       assert.deepEqual(await app.ends(), { code: null, signal: 'SIGTERM' }, app.output)
-      assert.doesNotMatch(app.output, /Warning/)
+      assert.doesNotMatch(app.output, /warning/i)
     })
   }
 })

@@ -30,7 +30,7 @@ export function itStartsAndStopsSafely({ program, prefix = '', order }: Example)
   it('refuses to start in production without its variables', async () => {
     const app = start({ program: program(), env: { NODE_ENV: 'production', PORT: '0' } })
     assert.deepEqual(await app.ends(), { code: 1, signal: null }, app.output)
-    assert.match(app.output, /QUORATE_LISTEN must be/)
+    assert.match(app.output, /needs a host, a secret and a choice of storage.*QUORATE_LISTEN=/s)
   })
 
   for (const hasRequest of [false, true]) {

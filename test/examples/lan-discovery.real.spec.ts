@@ -12,7 +12,10 @@ describe('examples/lan-discovery', function () {
   this.timeout(300_000)
   const start = exampleStarter()
   const network = hostsForSuite(3)
-  const env = { QUORATE_SECRET: 'at least sixteen characters' }
+  const env = {
+    QUORATE_SECRET: 'known to every device of this test',
+    QUORATE_ACCEPT_RISKS: 'temporary-storage',
+  }
   const running = new Map<number, ExampleProcess>()
   let folder: string
 

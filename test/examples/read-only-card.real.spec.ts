@@ -11,7 +11,10 @@ describe('the programs for a LAN', function () {
   this.timeout(300_000)
   const start = exampleStarter()
   const network = hostsForSuite(3)
-  const env = { QUORATE_SECRET: 'at least sixteen characters' }
+  const env = {
+    QUORATE_SECRET: 'known to every device of this test',
+    QUORATE_ACCEPT_RISKS: 'temporary-storage',
+  }
   let scratch: string | undefined
   let card: string | undefined
 

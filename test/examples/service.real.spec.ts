@@ -52,6 +52,7 @@ describe('examples/service', function () {
     if (container.mountPath !== undefined) {
       assert.ok(env.QUORATE_DATA?.startsWith(`${container.mountPath}/`))
       env.QUORATE_DATA = join(folder, `volume-${volume}`, env.QUORATE_DATA ?? '')
+      env.QUORATE_ACCEPT_RISKS = 'temporary-storage'
     }
     const mount = ['sh', '-c', 'mount --bind "$0" /etc/hosts && exec "$@"', join(folder, 'hosts')]
     const prefix = [...network().enter(host), 'unshare', '--mount', '--pid', '--fork', ...mount]

@@ -9,8 +9,14 @@ import { freePort } from '../integration/kubernetes/free-port.ts'
 import { installExample, run, withoutRunner, withoutTelemetry } from './project.ts'
 import { count, stopDuringReport, visit } from './replicas.ts'
 
-const usual = { ...withoutRunner, ...withoutTelemetry }
-const onOneMachine = { QUORATE_LISTEN: '127.0.0.1' }
+const usual = { ...withoutRunner, ...withoutTelemetry, NODE_ENV: undefined }
+const secret = 'known to every replica of this test'
+const onOneMachine = {
+  QUORATE_LISTEN: '127.0.0.1',
+  QUORATE_SECRET: secret,
+  QUORATE_DATA: 'memory',
+  QUORATE_ACCEPT_RISKS: 'temporary-storage',
+}
 
 describe('the Next.js example', function () {
   this.timeout(600_000)
@@ -60,7 +66,7 @@ describe('the Next.js example', function () {
   it('finishes its report after SIGTERM, and leaves the cluster before Next.js exits', async () => {
     const CLUSTER = uniqueCluster('next')
     const replicas = [await startServer({ CLUSTER }), await startServer({ CLUSTER })]
-    assert.deepEqual(await stopDuringReport(CLUSTER, replicas), { code: 143, signal: null })
+    assert.deepEqual(await stopDuringReport(CLUSTER, replicas, secret), { code: 143, signal: null })
   })
 
   it('runs the edited job on the same peer under next dev', async () => {
@@ -77,7 +83,7 @@ describe('the Next.js example', function () {
       return count(server, 'Edited report') >= 2
     }
     await until('the edited job has run twice', hasEditRun, 60_000)
-    assert.doesNotMatch(server.output, /Edited report.*Report sent|Warning/s)
+    assert.doesNotMatch(server.output, /Edited report.*Report sent|Warning|quorate warning/s)
   })
 })
 
@@ -106,7 +112,10 @@ describe('a Next.js application that bundles the package', function () {
           `${await freePort()}`,
         )
       const replicas = [await startServer(), await startServer()]
-      assert.deepEqual(await stopDuringReport(env.CLUSTER, replicas), { code: 143, signal: null })
+      assert.deepEqual(await stopDuringReport(env.CLUSTER, replicas, secret), {
+        code: 143,
+        signal: null,
+      })
     })
   }
 })

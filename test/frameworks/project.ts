@@ -41,7 +41,11 @@ async function folderOf(name: string): Promise<string> {
 
 /** Runs npm in a project. */
 export function run(cwd: string, ...args: string[]): Promise<void> {
-  return npm(args, { cwd, node: process.execPath, env: withoutTelemetry })
+  return npm(args, {
+    cwd,
+    node: process.execPath,
+    env: { ...withoutTelemetry, NODE_ENV: undefined },
+  })
 }
 
 /** Installs and builds a copy of an example, as its README says. Returns the folder. */

@@ -23,8 +23,12 @@ export function count({ output }: ExampleProcess, text: string): number {
 }
 
 /** Sends SIGTERM to the one of two replicas that is in a report. Returns how its process ended. */
-export async function stopDuringReport(cluster: string, replicas: readonly ExampleProcess[]) {
-  await using witness = await createPeer({ cluster, voter: false })
+export async function stopDuringReport(
+  cluster: string,
+  replicas: readonly ExampleProcess[],
+  secret?: string,
+) {
+  await using witness = await createPeer({ cluster, secret, voter: false })
   const left: string[] = []
   witness.on('member:leave', ({ member }) => left.push(member.name))
   const visits = await Promise.all(replicas.map(visit))

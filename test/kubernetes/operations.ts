@@ -62,8 +62,7 @@ async function rollingUpdate(service: Service, workload: Workload): Promise<void
     old.map(({ exitCode }) => exitCode),
     [143, 143, 143],
   )
-  // The volumes of these tests really are in a temporary folder.
-  const warning = /^quorate (?!.*'temporary-storage')|Warning/m
+  const warning = /^quorate |Warning/m
   for (const { output } of service.kubelet.pods) assert.doesNotMatch(output, warning)
 }
 

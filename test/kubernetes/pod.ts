@@ -112,6 +112,8 @@ export class Pod extends Sandbox {
         this.#env[name] = atob(data[key] ?? '')
       }
     }
+    // The volumes of these tests really are in a temporary folder.
+    this.#env.QUORATE_ACCEPT_RISKS = `${this.#env.QUORATE_ACCEPT_RISKS ?? ''},temporary-storage`
     this.#env.KUBERNETES_SERVICE_HOST = apiHost
     this.#env.KUBERNETES_SERVICE_PORT = String(apiPort)
   }

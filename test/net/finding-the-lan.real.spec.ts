@@ -52,7 +52,13 @@ describe('finding the LAN', function () {
   }
 
   function startPeer(host: number, more: Partial<PeerOptions>, prelude = '') {
-    const options = { cluster, secret, listen: { host: 'lan', port: 7400 }, ...more }
+    const options = {
+      cluster,
+      secret,
+      listen: { host: 'lan', port: 7400 },
+      storage: 'memory',
+      ...more,
+    }
     return startProgram(
       host,
       `import { createPeer } from '${import.meta.resolve('quorate')}'
@@ -102,8 +108,8 @@ describe('finding the LAN', function () {
     configure(2, 'address flush dev eth0', 'address add 169.254.0.2/16 dev eth0')
     const env = { QUORATE_LISTEN: 'lan:7400' }
     // A device that starts a cluster alone would first search for a minute on such an address.
-    const server = command(1, 'serve --bootstrap 2', env)
-    command(2, 'serve --bootstrap 2', env)
+    const server = command(1, 'serve --data memory --bootstrap 2', env)
+    command(2, 'serve --data memory --bootstrap 2', env)
     await server.prints(/waiting for a network/)
     configure(1, 'address add 169.254.0.1/16 dev eth0')
     await server.prints(/listening on 169\.254\.0\.1:7400.*is ready/s)
@@ -114,7 +120,7 @@ describe('finding the LAN', function () {
 
   it('ends the wait of a command on a signal, or after its timeout', async () => {
     configure(1, 'address flush dev eth0')
-    const server = command(1, 'serve --listen lan')
+    const server = command(1, 'serve --data memory --listen lan')
     await server.prints(/waiting for a network/)
     server.child.kill('SIGTERM')
     assert.equal((await server.done).code, 0)

@@ -12,6 +12,10 @@ interface Worker {
   guard?: ChildProcess | undefined
 }
 
+/** This example stays on this machine, whatever the variables say, and also in a pod. */
+const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('QUORATE_'))
+const env = { ...Object.fromEntries(inherited), NODE_ENV: 'development' }
+
 export class Fleet {
   readonly #program: string
   readonly #options: PeerOptions
@@ -28,8 +32,8 @@ export class Fleet {
       throw new Error(`the demo runs at most ${maxProcesses} peers; kill one first`)
     }
     const name = `peer-${++this.#started}`
-    const env = { ...process.env, PEER_OPTIONS: JSON.stringify({ ...this.#options, name }) }
-    const child = fork(this.#program, { env })
+    const PEER_OPTIONS = JSON.stringify({ ...this.#options, name })
+    const child = fork(this.#program, { env: { ...env, PEER_OPTIONS } })
     this.#workers.set(name, { child })
     for (const event of ['exit', 'error']) child.on(event, () => this.kill(name))
   }

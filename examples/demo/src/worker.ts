@@ -10,7 +10,8 @@ process.on('disconnect', () => process.exit())
 
 const peer = await createPeer({
   ...JSON.parse(process.env.PEER_OPTIONS ?? ''),
-  bootstrap: 'auto',
+  runAs: 'replica',
+  stopOnSignal: false,
   // Some jobs fail on purpose. The dashboard shows them, so the terminal stays quiet.
   logger: { debug() {}, info() {}, warn() {}, error: console.error },
 })

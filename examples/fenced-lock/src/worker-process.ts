@@ -10,6 +10,10 @@ const program = new URL('worker.ts', import.meta.url)
 /** Longer than any step takes; the lock passes on after the session timeout, 5 s. */
 const limitMs = 20_000
 
+/** This example stays on this machine, whatever the variables say, and also in a pod. */
+const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('QUORATE_'))
+const env = { ...Object.fromEntries(inherited), NODE_ENV: 'development' }
+
 export class WorkerProcess {
   readonly name: string
   readonly #child: ChildProcess
@@ -22,6 +26,7 @@ export class WorkerProcess {
     this.name = name
     const words = [cluster, name, url, ...(sibling === undefined ? [] : [String(sibling.pid)])]
     this.#child = fork(program, words, {
+      env,
       execArgv: [],
       serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc', 'pipe'],

@@ -17,7 +17,15 @@ process.once('disconnect', () => {
 })
 process.on('message', (order: Order) => void write(order))
 
-const peer = await createPeer({ cluster, name, bootstrap: { expect: 3 } })
+const peer = await createPeer({
+  cluster,
+  runAs: 'replica',
+  name,
+  bootstrap: { expect: 3 },
+  // The example pauses and ends its workers on purpose.
+  logger: { debug() {}, info() {}, warn() {}, error: (_fields, text) => console.error(text) },
+  stopOnSignal: false,
+})
 await peer.ready()
 report({ type: 'ready' })
 

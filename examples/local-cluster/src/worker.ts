@@ -15,10 +15,14 @@ const [cluster = 'my-cluster', expect] = process.argv.slice(2)
 
 const peer = await createPeer({
   cluster,
+  runAs: 'replica',
   name: `worker-${process.pid}`,
   timing: process.env.SLOW_MACHINE ? 'wan' : 'lan',
-  // The first processes bootstrap the cluster together; later ones only join.
-  ...(expect === undefined ? {} : { bootstrap: { expect: Number(expect) } }),
+  // The first processes bootstrap the cluster together.
+  bootstrap: expect === undefined ? undefined : { expect: Number(expect) },
+  // The tour causes its faults on purpose, and `report` stops the peer on a signal.
+  logger: { debug() {}, info() {}, warn() {}, error: (_fields, text) => console.error(text) },
+  stopOnSignal: false,
 })
 report(peer)
 

@@ -79,7 +79,7 @@ spec:
             - { name: QUORATE_CLUSTER, value: orders }
             - { name: QUORATE_LISTEN, value: "0.0.0.0:7400" }
             - { name: QUORATE_KUBERNETES, value: app=orders }
-            - { name: QUORATE_LAN, value: "false" }
+            - { name: QUORATE_DATA, value: memory }
             - { name: QUORATE_LIMITS, value: storeBytes=16777216 }
             # The loss of all pods loses the queue's items. statefulset.yaml keeps them.
             - { name: QUORATE_ACCEPT_RISKS, value: queue-in-memory }

@@ -78,7 +78,6 @@ spec:
             - { name: QUORATE_CLUSTER, value: orders }
             - { name: QUORATE_LISTEN, value: "0.0.0.0:7400" }
             - { name: QUORATE_KUBERNETES, value: app=orders }
-            - { name: QUORATE_LAN, value: "false" }
             - { name: QUORATE_LIMITS, value: storeBytes=16777216 }
             # Kubernetes 1.35 copies this label from the node. Without it, the peer has no zone.
             - name: QUORATE_ZONE

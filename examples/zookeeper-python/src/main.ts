@@ -5,7 +5,7 @@ import { serveZooKeeper } from 'quorate/zookeeper'
 
 await using peer = await createPeer({
   cluster: process.env.CLUSTER ?? 'zookeeper-python',
-  bootstrap: { expect: 1 },
+  runAs: 'replica',
 })
 await serveZooKeeper(peer, { listen: process.env.ZOOKEEPER ?? '127.0.0.1:2181' })
 await peer.ready()

@@ -38,6 +38,8 @@ if (program === undefined) {
   )
   process.exitCode = 2
 } else {
+  // Peers on loopback need no secret then, wherever the benchmark runs.
+  process.env.NODE_ENV ??= 'development'
   const url = new URL(program, import.meta.url)
   // The benchmark sees the command line that it would have if Node.js had started it.
   process.argv = [process.execPath, fileURLToPath(url), ...args]

@@ -22,6 +22,7 @@ import {
 } from './connection/join.ts'
 import type { Overview } from './connection/leader-watch.ts'
 import { isPresent, membersOf } from './connection/roles.ts'
+import { requireSecretBeyondLoopback } from './connection/secret.ts'
 import { pause, withDeadline } from './deadline.ts'
 import { exitCodes, Failure } from './failure.ts'
 import { Interrupts } from './interrupts.ts'
@@ -62,7 +63,7 @@ export class CommandContext {
 
   /** Starts a peer whose fatal error ends the command. `signal` ends its wait for a network. */
   async start(options: PeerOptions, signal: AbortSignal = this.signal): Promise<Peer> {
-    const peer = await startPeer(options, { isShared: false, signal })
+    const peer = await startPeer(options, { isCommand: true, signal })
     peer.on('fatal', ({ error }) => this.interrupts.abort(error))
     return peer
   }
@@ -134,6 +135,7 @@ export class CommandContext {
       log.warn(fields, message)
     }
     const options = await peerOptionsOf(flags)
+    requireSecretBeyondLoopback(options)
     const logger = { ...log, warn }
     const reason = () => new Failure(exitCodes.unavailable, `timed out ${waiting}`)
     const peer = await withDeadline({ ms: flags.timeout, signal: this.signal, reason }, (signal) =>

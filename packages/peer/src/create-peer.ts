@@ -5,13 +5,13 @@ import { detached } from './async/async-context.ts'
 import type { HostFactory } from './contract/peer-host.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { retirements } from './core/shutdown.ts'
-import { requireNoStoreNamedMemory } from './deployment/storage-choice.ts'
+import { checkDeployment, type Deployment } from './deployment/deployment.ts'
 import { withRunAs } from './env/run-as.ts'
-import { startWarnings } from './env/start-warnings.ts'
 import { openSoundPorts } from './host/open-sound-ports.ts'
 import { onPorts } from './host/ports-host.ts'
 import { stoppedError } from './model/errors.ts'
 import { defaultName } from './options/default-name.ts'
+import { likelyMistakes } from './options/likely-mistakes.ts'
 import { expectsOthers, type PeerOptions, type ResolvedOptions } from './options/peer-options.ts'
 import { resolveOptions } from './options/resolve.ts'
 import { Peer } from './peer.ts'
@@ -33,7 +33,8 @@ import { inWorker } from './worker/main/worker-host.ts'
  * first waits for a network; `stopOnSignal` ends that wait with ERR_QUORATE_STOPPED. There it also
  * sets a damaged directory aside, if a leader answers within two safety periods.
  *
- * `cluster` is required, unless `runAs` reads it from `QUORATE_CLUSTER`.
+ * `cluster` is required, unless `runAs` reads it from `QUORATE_CLUSTER`. A deployed peer with
+ * `bootstrap` also needs `listen.host`, `secret` and `storage`; see docs/reference/deployed-peers.md.
  *
  * @throws QuorateError ERR_QUORATE_OPTION (with the option's name, value and rule),
  * ERR_QUORATE_STORAGE (the directory is unusable; the error says why), ERR_QUORATE_ADDRESS_IN_USE,
@@ -41,36 +42,30 @@ import { inWorker } from './worker/main/worker-host.ts'
  * Nothing is left open.
  */
 export async function createPeer(options: Partial<PeerOptions>): Promise<Peer> {
-  return await startPeer(withRunAs(options as PeerOptions), { isShared: false })
+  return await startPeer(withRunAs(options as PeerOptions))
 }
 
-/** `signal` ends only the wait for a network. */
-export async function startPeer(
-  options: PeerOptions,
-  { isShared, signal }: { readonly isShared: boolean; readonly signal?: AbortSignal },
-): Promise<Peer> {
+interface Start {
+  readonly isShared?: boolean
+  readonly isCommand?: boolean
+  /** Ends only the wait for a network. */
+  readonly signal?: AbortSignal
+}
+
+export async function startPeer(options: PeerOptions, start: Start = {}): Promise<Peer> {
   const resolved = resolveOptions(options)
-  const { missingHost, mistakes } = startWarnings(options)
-  if (missingHost !== undefined) warnAbout({ cluster: resolved.cluster }, missingHost)
-  for (const { option, text } of mistakes) warnAbout(resolved, text, { option })
+  const deployment = checkDeployment(options, resolved, start.isCommand === true)
+  for (const { option, text } of likelyMistakes(options)) warnAbout(resolved, text, { option })
   for (const text of unknownRiskWarnings(resolved))
     warnAbout(resolved, text, { option: 'acceptRisks' })
-  const checkStorage = async () => {
-    if (options.storage === 'memory') await requireNoStoreNamedMemory()
-  }
   // The peer outlives the request that may have created it.
-  return await detached(() => create(resolved, { isShared, signal, checkStorage }))
-}
-
-interface Creation {
-  readonly isShared: boolean
-  readonly signal: AbortSignal | undefined
-  readonly checkStorage: () => Promise<void>
+  return await detached(() => create(resolved, deployment, start))
 }
 
 async function create(
   options: ResolvedOptions,
-  { isShared, signal, checkStorage }: Creation,
+  deployment: Deployment,
+  { isShared = false, signal }: Start,
 ): Promise<Peer> {
   const signalStop = options.stopOnSignal ? stopOnSignal() : undefined
   const stopOptions = typeof options.stopOnSignal === 'object' ? options.stopOnSignal : {}
@@ -94,15 +89,16 @@ async function create(
   try {
     const { host } = options.listen
     if (host === 'lan') await awaitLan(options, signalStop, signal)
-    await checkStorage()
+    await deployment.checkStorage()
     const addressCheck = (address: string) => lostAddressCheck(host, address)
     if (options.releaseOnExit && options.worker) watchBeforeThread()
-    const setUp = setUpOf(options, lacksSigtermHandler)
+    const setUp = setUpOf(options, deployment.isDeployed, lacksSigtermHandler)
     const settings = { isShared, addressCheck, setUp, onEnded }
     const peer = options.worker
       ? new Peer(withRelease(await inWorker(options)), { ...options, ...settings })
       : await createHere(options, settings, withRelease)
     registration.started(peer)
+    deployment.started()
     const { kubernetes } = options.discovery
     // Without storage, `stop()` gives up the vote anyway.
     const isForGood =
@@ -137,8 +133,8 @@ function awaitLan(
   return awaitNetwork({ ...options, warn: warnerOf(options) }, either)
 }
 
-function warnerOf({ cluster, logger }: PeerSettings): NonNullable<PortsOptions['warn']> {
-  const warn = runtimeWarner(cluster, logger)
+function warnerOf({ logger }: PeerSettings): NonNullable<PortsOptions['warn']> {
+  const warn = runtimeWarner(logger)
   return ({ source, error }) => warn(source, error)
 }
 

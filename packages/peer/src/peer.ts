@@ -20,6 +20,7 @@ import { assemble } from './core/assemble.ts'
 import type { PeerComponents } from './core/components.ts'
 import type { PeerSettings } from './core/settings.ts'
 import { retirements, stopGracefully } from './core/shutdown.ts'
+import { requirePrivate } from './deployment/public-secrets.ts'
 import { checkDrainOptions, type Drained, type DrainOptions } from './jobs/drain-options.ts'
 import type { Jobs } from './jobs/jobs.ts'
 import type { Messages } from './messages/messages.ts'
@@ -27,7 +28,7 @@ import { stoppedError } from './model/errors.ts'
 import { type Leader, PeerEmitter } from './model/events.ts'
 import type { Quorum } from './model/quorum.ts'
 import { hasPaddedSecret, paddedSecretText } from './options/likely-mistakes.ts'
-import { guardedLogger, listenersLogger } from './reporting/logger.ts'
+import { guardedLogger } from './reporting/logger.ts'
 import { type AdvanceOptions, advance } from './state/advance.ts'
 import type { State } from './state/state.ts'
 import { type Inspection, inspect } from './status/inspection.ts'
@@ -40,9 +41,11 @@ export class Peer extends PeerEmitter {
   readonly state: State
   readonly features: Features
   readonly #components: PeerComponents
+  readonly #isDeployed: boolean
 
   constructor(createHost: HostFactory, settings: PeerSettings) {
-    super(guardedLogger(settings.logger ?? listenersLogger))
+    super(guardedLogger(settings.logger))
+    this.#isDeployed = settings.setUp?.isDeployed === true
     this.#components = assemble(this, createHost, settings)
     this.members = this.#components.members
     this.messages = this.#components.exchange.messages
@@ -153,13 +156,13 @@ export class Peer extends PeerEmitter {
    * 2. `[next, old]`: encrypt with the new secret.
    * 3. `next`: drop the old secret.
    *
-   * @throws QuorateError ERR_QUORATE_OPTION if the value is not a secret, the secret to encrypt
+   * @throws QuorateError ERR_QUORATE_OPTION if the value is not a secret or is public, the secret to encrypt
    * with was not accepted before, or the peer was started without a secret. Nothing has changed.
    */
   rotateSecret(secret: Secrets): void {
     if (this.#components.status.hasEnded) throw stoppedError()
+    if (this.#isDeployed) requirePrivate(secret)
     this.#components.host.rotateSecret(secret)
-    this.#components.risks?.onSecret(secret)
     if (hasPaddedSecret(secret)) this.#components.announcer.warn(paddedSecretText)
   }
 

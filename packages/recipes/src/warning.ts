@@ -1,4 +1,4 @@
-/** Reports the recipes' problems to the peer's logger, or as process warnings if it has none. */
+/** Reports the recipes' problems to the peer's logger, or as process warnings in a test cluster without one. */
 import { emitWarning, type Peer } from '@quorate/peer'
 
 export type LoggingPeer = Pick<Peer, 'name'> & Partial<Pick<Peer, 'jobs'>>

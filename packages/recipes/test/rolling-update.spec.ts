@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { onPorts, Peer } from '@quorate/peer'
 import { addressOf, SimulatedDisk, SimulatedProcess } from '@quorate/simulator/world'
-import { type PeerRun, SimulatedCluster } from './support/cluster.ts'
+import { type PeerRun, quietLogger, SimulatedCluster } from './support/cluster.ts'
 import { unslicedTime } from './support/world-time.ts'
 
 describe('a rolling update of an in-memory cluster', function () {
@@ -66,6 +66,12 @@ function start(cluster: SimulatedCluster, machine: number, expect: number | unde
   })
   const disk = new SimulatedDisk({ world, kind: 'memory', latencyMs: () => 0 })
   const bootstrap = expect === undefined ? undefined : { expect }
-  const settings = { cluster: 'simulated', bootstrap, timing: lanTiming, time: unslicedTime }
+  const settings = {
+    cluster: 'simulated',
+    bootstrap,
+    timing: lanTiming,
+    time: unslicedTime,
+    logger: quietLogger,
+  }
   return { process, peer: new Peer(onPorts(cluster.portsOf(process, disk), settings), settings) }
 }

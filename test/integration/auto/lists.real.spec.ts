@@ -243,7 +243,7 @@ describe("bootstrap 'auto' without a list", () => {
   it('is refused on several hosts, with advice', async () => {
     const listen = { host: '0.0.0.0', port: 7_400 }
     const options = { cluster: 'a', secret: 'sixteen or more bytes', advertise: ['192.0.2.1:7400'] }
-    await assert.rejects(createPeer({ ...options, listen, bootstrap: 'auto' }), {
+    await assert.rejects(createPeer({ ...options, listen, storage: 'memory', bootstrap: 'auto' }), {
       code: 'ERR_QUORATE_OPTION',
       message: /multicast alone.*discovery\.dns, file, seeds or resolve.*--first.*host: 'lan'/s,
     })

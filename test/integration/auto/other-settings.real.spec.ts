@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { bytes, createPeer, stopAll, text, uniqueCluster } from '@quorate/test-support/peers'
+import { collectStderr } from '@quorate/test-support/stderr'
 import { until, within } from '@quorate/test-support/until'
 import type { Logger, Peer, PeerOptions } from 'quorate'
 
@@ -15,7 +16,6 @@ const advice = /call peer\.reconfigure\(\) or run `quorate reconfigure`/
 describe("an 'auto' replica with other timing and limits", function () {
   this.timeout(120_000)
   const ignore = () => {}
-  const onWarning = ({ message }: Error) => void warnings.push(message)
   const logger: Logger = {
     debug: ignore,
     info: ignore,
@@ -25,18 +25,15 @@ describe("an 'auto' replica with other timing and limits", function () {
   let cluster: string
   let root: string
   let peers: Peer[]
-  let warnings: string[]
+  const warnings = collectStderr()
 
   beforeEach(() => {
     cluster = uniqueCluster('other-settings')
     root = mkdtempSync(join(tmpdir(), 'quorate-settings-'))
     peers = []
-    warnings = []
-    process.on('warning', onWarning)
   })
 
   afterEach(async () => {
-    process.off('warning', onWarning)
     await stopAll(peers)
     rmSync(root, { recursive: true })
   })
@@ -55,7 +52,7 @@ describe("an 'auto' replica with other timing and limits", function () {
 
   for (const [where, options] of [
     ['its logger', { logger }],
-    ['the process', {}],
+    ['stderr', {}],
   ] as const) {
     it(`joins with the cluster's values, and tells ${where} how to change them`, async () => {
       const first = await start({ logger })

@@ -28,11 +28,11 @@ const [url, options] = process.argv.slice(1)
 require('node:net').Socket.prototype.resetAndDestroy = function () { return this.destroy() }
 import(url).then(async ({ createPeer }) => {
   const peer = await createPeer(JSON.parse(options))
-  process.on('warning', ({ message }) => {
+  process.stderr.write = (message) => {
     if (!/lifelines/.test(message)) return
     console.log(JSON.stringify({ message, watchedBy: peer.inspect().lifelines.watchedBy }))
     peer.stop()
-  })
+  }
 })`
 
 onTcpAlone('the state of lifelines', 'lifelines need TCP', function () {
@@ -82,7 +82,7 @@ onTcpAlone('the state of lifelines', 'lifelines need TCP', function () {
     })
   }
 
-  it('is a process warning without a logger, for a peer whose kernel does not reset', async () => {
+  it('reaches stderr without a logger, for a peer whose kernel does not reset', async () => {
     const options = JSON.stringify({ ...joining(), crashEvidence: 'lifelines' })
     const words = ['-e', withoutResets, import.meta.resolve('quorate'), options]
     const { stdout } = await promisify(execFile)(process.execPath, words, { timeout: 60_000 })

@@ -1,5 +1,8 @@
 /** Where a risk shows, and which peers look for risks. */
 import assert from 'node:assert/strict'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
@@ -9,17 +12,18 @@ import { envOf, start } from '../command/run.ts'
 import { view } from '../dashboard/client.ts'
 import { ofLoad, outcomeOf } from './doctor.ts'
 
-const secret = 'at least sixteen characters'
+const secret = 'known to every peer of this test'
 const marked = 'p\x1b[2J'
-/** The test runner starts this process through a shell that is process 1. */
-const ofRunner = 'swallowed-sigterm'
+/** The test runner starts this process through a shell that is process 1, and gives it a temporary folder. */
+const ofRunner = ['swallowed-sigterm', 'temporary-storage']
 
 describe('a risk', function () {
   this.timeout(120_000)
   const cluster = uniqueCluster('risks')
   const peers = []
   const warnings = []
-  const keep = ({ message }) => message.includes(cluster) && warnings.push(message)
+  const logger = { debug() {}, info() {}, warn: (_, text) => warnings.push(text), error() {} }
+  let folder: string
   const command = (...args) => start({ ...envOf(peers[0]), QUORATE_SECRET: secret }, args)
   const gauge = async () => {
     const metrics = prometheusMetrics(peers[0])
@@ -40,7 +44,9 @@ describe('a risk', function () {
           cluster,
           secret,
           listen: { host: '127.0.0.1' },
-          acceptRisks: [ofRunner],
+          storage: { directory: join(folder, `${peers.length}`), adopt: true },
+          acceptRisks: ofRunner,
+          logger,
           ...options,
         }),
       )
@@ -50,12 +56,12 @@ describe('a risk', function () {
   }
 
   before(async () => {
-    process.on('warning', keep)
+    folder = mkdtempSync(join(tmpdir(), 'quorate-risks-'))
     const bootstrap = { expect: 3 }
     await add('production', {
       name: 'accepting',
       bootstrap,
-      acceptRisks: [ofRunner, 'example-secret', 'nonsense'],
+      acceptRisks: [...ofRunner, 'adopt-left-set', 'nonsense'],
     })
     await add('development', { name: 'undeployed', bootstrap })
     await add('production', { name: 'script', voter: false })
@@ -65,8 +71,8 @@ describe('a risk', function () {
     await until('it is told', async () => (await telling()).length > 0, 15_000)
   })
   after(async () => {
-    process.off('warning', keep)
     await stopAll(peers)
+    rmSync(folder, { recursive: true })
   })
 
   it('is a warning of doctor, which leaves its exit code and can be skipped', async () => {
@@ -75,22 +81,22 @@ describe('a risk', function () {
       outcomeOf(command('doctor', '--json', '--skip', ofLoad)),
       outcomeOf(command('doctor', '--json', '--skip', `${ofLoad},risks`)),
     ])
-    assert.match(text.stdout, /^Warning: p\\u001b\[2J: the secret is one from Quorate's manual/m)
-    assert.deepEqual([json.code, json.warnings.map(({ risk }) => risk)], [0, ['example-secret']])
+    assert.match(text.stdout, /^Warning: p\\u001b\[2J: adopt is set, although/m)
+    assert.deepEqual([json.code, json.warnings.map(({ risk }) => risk)], [0, ['adopt-left-set']])
     assert.deepEqual(skipped.warnings, [])
   })
 
   it('is in the gauge, and on the dashboard of another peer', async () => {
-    assert.match((await gauge()).join('\n'), /^quorate_risk\{.*,risk="example-secret"\} 1$/)
+    assert.match((await gauge()).join('\n'), /^quorate_risk\{.*,risk="adopt-left-set"\} 1$/)
     await using dashboard = await serveDashboard(peers[1])
     const shown = async () => (await view(dashboard.url, { view: 'overview' })).risks[0]
     const { name, peers: names } = await until('the dashboard has it', shown)
-    assert.deepEqual([name, names], ['example-secret', marked])
+    assert.deepEqual([name, names], ['adopt-left-set', marked])
   })
 
-  it('is told once without a logger, and only by a deployed peer that may vote and has not accepted it', async () => {
+  it('is told once, and only by a deployed peer that may vote and has not accepted it', async () => {
     assert.deepEqual(await telling(), [marked])
-    assert.equal(warnings.filter((text) => text.includes('the secret is one')).length, 1)
+    assert.equal(warnings.filter((text) => text.includes('adopt is set')).length, 1)
     assert.equal(warnings.filter((text) => text.includes('unknown risk "nonsense"')).length, 1)
   })
 
@@ -98,13 +104,5 @@ describe('a risk', function () {
     const serve = command('serve', '--accept-risks', 'one-voter,other-nonsense')
     await serve.prints(/unknown risk "other-nonsense"/).finally(() => serve.child.kill())
     await serve.done
-  })
-
-  it('ends with its cause', async () => {
-    const next = 'Zb1v0r3Jq8m2Xc7Lk5Tn'
-    for (const step of [[secret, next], [next, secret], next])
-      for (const peer of peers) peer.rotateSecret(step)
-    await until('the gauge is gone', async () => (await gauge()).length === 0)
-    await until('the report has none', async () => (await telling()).length === 0)
   })
 })

@@ -21,7 +21,17 @@ describe("a pod's grace period", () => {
       }
       const logger = { debug: ignore, info: ignore, warn, error: ignore }
       const discovery = { lan: false, kubernetes }
-      return createPeer({ cluster: uniqueCluster('grace'), discovery, stopOnSignal, logger })
+      // A peer reads `NODE_ENV` when it is created, and looks for risks only if it is deployed.
+      const before = process.env
+      process.env = { ...before, NODE_ENV: 'production' }
+      const starting = createPeer({
+        cluster: uniqueCluster('grace'),
+        discovery,
+        stopOnSignal,
+        logger,
+      })
+      process.env = before
+      return starting
     }
     // The controls start first, so they have looked by the time that the last one tells.
     await using _fitting = await start('fitting', { drainMs: 10_000 })

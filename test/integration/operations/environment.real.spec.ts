@@ -5,12 +5,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { transport } from '@quorate/test-support/each-transport'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
-import { until, within } from '@quorate/test-support/until'
+import { within } from '@quorate/test-support/until'
 import { optionsFromEnv } from 'quorate'
 import { start } from '../command/run.ts'
 
 const [secret, next] = ['q0Zr7mJ3u1xT9bVn4cK8sLw2eHf6yAd5', 'Hf6yAd5q0Zr7mJ3u1xT9bVn4cK8sLw2e']
-const logger = { debug() {}, info() {}, warn() {}, error() {} }
 
 describe("a replica's environment", function () {
   this.timeout(60_000)
@@ -32,7 +31,6 @@ describe("a replica's environment", function () {
   })
 
   afterEach(async () => {
-    optionsFromEnv({})
     await stopAll(peers)
     rmSync(folder, { recursive: true })
   })
@@ -60,21 +58,6 @@ describe("a replica's environment", function () {
       code: 'ERR_QUORATE_OPTION',
       message: /^cluster must be .*QUORATE_CLUSTER/,
     }))
-
-  it('gives a process warning in production if no variable arrives, also with a logger', async () => {
-    const cluster = env.QUORATE_CLUSTER
-    const warnings = []
-    const onWarning = ({ message }) => message.includes(cluster) && warnings.push(message)
-    process.on('warning', onWarning)
-    try {
-      const options = optionsFromEnv({ NODE_ENV: 'production' })
-      peers.push(await createPeer({ cluster, logger, discovery: { lan: false }, ...options }))
-      await until('it warns', () => warnings.length > 0)
-      assert.match(warnings.join(), /QUORATE_LISTEN names no host/)
-    } finally {
-      process.off('warning', onWarning)
-    }
-  })
 
   it('gives the command both secrets of a rotation, and its program neither', async () => {
     const replica = await ready(optionsFromEnv({ ...env, QUORATE_SECOND_SECRET: next }))

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { onEachThread } from '@quorate/test-support/each-thread'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
+import { collectStderr } from '@quorate/test-support/stderr'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
 import { start } from '../command/run.ts'
@@ -13,19 +14,15 @@ onEachThread('a first mistake without a logger', function (worker) {
   this.timeout(60_000)
   let cluster: string
   let peers: Peer[]
-  let warnings: string[]
-  const onWarning = ({ message }: Error) => message.includes(cluster) && warnings.push(message)
+  const warnings = collectStderr()
 
   beforeEach(() => {
     cluster = uniqueCluster('mistake')
     peers = []
-    warnings = []
-    process.on('warning', onWarning)
   })
 
   afterEach(async () => {
     await stopAll(peers)
-    process.off('warning', onWarning)
     assert.ok(!warnings.join().includes(secret))
   })
 
@@ -36,13 +33,6 @@ onEachThread('a first mistake without a logger', function (worker) {
     await within('the peer is ready', peer.ready())
     return peer
   }
-
-  it('warns once about a missing host, and not about a named one', async () => {
-    await ready({ secret, name: 'unset' })
-    await ready({ secret, name: 'named', listen })
-    assert.equal(warnings.length, 1, warnings.join('\n'))
-    assert.match(warnings.join(), /listen\.host is not set.*'127\.0\.0\.1'/)
-  })
 
   it('keeps the line end in a secret, and each peer warns once about the other', async () => {
     const clean = await ready({ secret, listen })
@@ -71,15 +61,14 @@ onEachThread('a first mistake without a logger', function (worker) {
 describe("a first mistake in the command's variables", function () {
   this.timeout(60_000)
 
-  it('makes `serve` warn about an empty address and a line end', async () => {
-    const env = { QUORATE_LISTEN: '', QUORATE_SECRET: `${secret}\r` }
+  it('makes `serve` warn about a line end', async () => {
+    const env = { QUORATE_SECRET: `${secret}\r` }
     const args = ['serve', '--cluster', uniqueCluster('serve'), '--bootstrap', 'auto']
     const { child, prints, done } = start(env, args)
     await prints(/is listening/)
     child.kill()
     const { stderr } = await done
     assert.ok(!stderr.includes(secret))
-    assert.match(stderr, /warn listen\.host is not set.*--listen/)
     assert.match(stderr, /warn secret starts or ends with white space/)
   })
 

@@ -5,14 +5,14 @@ import { closeSync, openSync } from 'node:fs'
 import { text } from 'node:stream/consumers'
 import { onEachThread } from '@quorate/test-support/each-thread'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
+import { collectStderr } from '@quorate/test-support/stderr'
 import { until } from '@quorate/test-support/until'
 
 describe('a problem that needs an operator', () => {
-  it('becomes a process warning if there is no listener and no logger', async () => {
+  const warnings = collectStderr()
+
+  it('reaches stderr if there is no logger', async () => {
     const cluster = uniqueCluster('unheard')
-    const warnings: string[] = []
-    const onWarning = ({ message }: Error) => warnings.push(message)
-    process.on('warning', onWarning)
     const bootstrap = { expect: 1 }
     const alone = await createPeer({ cluster, name: 'alone', bootstrap })
     await alone.ready()
@@ -27,10 +27,15 @@ describe('a problem that needs an operator', () => {
       await until("the listener's error is reported", () =>
         warnings.some((text) => text.includes('mistake')),
       )
-      assert.match(warnings.join(), /a listener of refused failed: Error: a mistake in it\n +at/)
-      assert.match(warnings.join(), /alone of cluster .*: listening votes in another cluster/)
+      assert.match(
+        warnings.join(),
+        /quorate error: a listener of refused failed: a mistake in it.*\n +Error: .*\n +at/,
+      )
+      assert.match(
+        warnings.join(),
+        /quorate warning: cannot join the cluster: listening votes in another cluster/,
+      )
     } finally {
-      process.off('warning', onWarning)
       await stopAll([alone, listening])
     }
   })
@@ -49,7 +54,7 @@ describe('a process that exits because ready() timed out', () => {
       timeout: 30_000,
     })
     assert.equal(status, 1)
-    assert.match(stderr, /waiting for the cluster: found 1 of 3 initial voters/)
+    assert.match(stderr, /waiting for the cluster.*found 1 of 3 initial voters/)
     assert.match(stderr, /TimeoutError/)
   })
 })
@@ -90,11 +95,10 @@ describe('a process whose stderr cannot be written', function () {
 onEachThread('a peer that finds no other peer', function (worker) {
   this.timeout(30_000)
 
-  it('emits a process warning with advice if there is no logger', async () => {
+  const warnings = collectStderr()
+
+  it('prints a warning with advice if there is no logger', async () => {
     const [logged, unheard] = [uniqueCluster('logged'), uniqueCluster('unheard')]
-    const warnings: string[] = []
-    const onWarning = ({ message }: Error) => warnings.push(message)
-    process.on('warning', onWarning)
     const ignore = () => {}
     const sources: unknown[] = []
     const warn = (fields: object) => sources.push((fields as { source?: string }).source)
@@ -105,12 +109,11 @@ onEachThread('a peer that finds no other peer', function (worker) {
     ]
     try {
       const about = (cluster: string) => warnings.find((text) => text.includes(cluster))
-      const text = await until('the process warning is emitted', () => about(unheard), 15_000)
+      const text = await until('the warning is printed', () => about(unheard), 15_000)
       assert.match(text, /no other peer .* is here\. Tried: multicast DNS \(lo.* Look: .*firewall/)
       await until('the logger receives it', () => sources.includes('discovery'), 15_000)
-      assert.equal(about(logged), undefined, 'a peer with a logger emits no process warning')
+      assert.equal(about(logged), undefined, 'a peer with a logger prints nothing')
     } finally {
-      process.off('warning', onWarning)
       await stopAll(peers)
     }
   })

@@ -3,6 +3,7 @@
  * failover.
  */
 import assert from 'node:assert/strict'
+import { mock } from 'node:test'
 import { type Occurrence, type SchedulerOptions, scheduler } from '@quorate/recipes'
 import { bootstrapPeers, createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
@@ -94,10 +95,11 @@ describe('schedulers', function () {
   })
 
   it('warn about a failed run, naming the run and where it ran, and continue', async () => {
-    const warnings: Error[] = []
+    const warnings = []
     const failures: { readonly at: string; readonly error: Error }[] = []
-    const warn = (warning: Error) => warnings.push(warning)
-    process.on('warning', warn)
+    const warn = mock.method(peers[0].jobs.logger, 'warn', ({ err }, message) =>
+      warnings.push({ message, cause: err }),
+    )
     const one = scheduler(peers[0], name, {
       schedule: { every: 20 },
       run: ({ at }) => {
@@ -110,11 +112,11 @@ describe('schedulers', function () {
     })
     await until('it has failed twice', () => warnings.length > 1)
     await one.stop()
-    process.off('warning', warn)
+    warn.mock.restore()
     for (const [i, { message, cause }] of warnings.entries()) {
       const { at, error } = failures[i] ?? assert.fail()
       assert.equal(cause, error)
-      for (const part of [`schedule ${name}`, at, error.stack ?? '']) {
+      for (const part of [`schedule ${name}`, at]) {
         assert.ok(message.includes(part), message)
       }
     }

@@ -1,6 +1,7 @@
 /** Services of `@quorate/recipes` on real peers: both views, sessions that end, health, picking. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { mock } from 'node:test'
 import { setTimeout as delay } from 'node:timers/promises'
 import { type HealthOptions, type Instance, type ServicesOptions, services } from '@quorate/recipes'
 import { onEachThread } from '@quorate/test-support/each-thread'
@@ -199,8 +200,9 @@ describe('services', function () {
           [/within 20 ms/, (signal) => once(signal, 'abort')],
         ]
         const warnings: Error[] = []
-        const warn = (warning: Error) => warnings.push(warning)
-        process.on('warning', warn)
+        const warn = mock.method(peers[0].jobs.logger, 'warn', ({ err }, text) =>
+          warnings.push(new Error(`${text}: ${err}`, { cause: err })),
+        )
         for (const [words, bug] of bugs) {
           let runs = 0
           const check = (signal: AbortSignal) => (++runs < 4 ? bug(signal) : true)
@@ -214,7 +216,7 @@ describe('services', function () {
           assert.match(String(warning?.cause), words)
           assert.deepEqual(others, [])
         }
-        process.off('warning', warn)
+        warn.mock.restore()
       })
 
       it('no check starts while an earlier one ignores its signal and keeps running', async () => {

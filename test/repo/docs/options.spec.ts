@@ -44,12 +44,12 @@ describe('the options reference', () => {
   it('shows the defaults of runAs, and no others', () => {
     const source = read('packages/peer/src/env/run-as.ts')
     const inCode = [...source.matchAll(/^ {2}\[(\[.+?\]), \{ (.+?) \}/gm)].map(
-      ([, roles, value]) => [roles.includes('script'), value.replace(': stderrLogger', '')],
+      ([, roles, value]) => [roles.includes('script'), value],
     )
     const documented = tableRows(section(page, '## `runAs`'))
       .filter(([, value]) => value.startsWith('`'))
       .map(([roles, value]) => [roles.startsWith('Both'), value.split('`')[1]])
-    assert.equal(inCode.length, 5)
+    assert.equal(inCode.length, 4)
     assert.deepEqual(documented, inCode)
   })
 

@@ -33,6 +33,8 @@ process.argv.push('--timeout', '30s')
 if (process.argv[2] === 'doctor') process.argv.push('--skip', 'stalls,syncs,clocks')
 import(${JSON.stringify(commandUrl)})
 `
+const onlyNotes =
+  /^(quorate note: cluster \S+ runs on this machine only, with its data in memory\n)+$/
 /** Unlike the real `npx`, this never asks the registry. */
 const npx = 'npx() { node "node_modules/.bin/$@"; }'
 
@@ -85,7 +87,7 @@ describe('the path from the README to production, as a reader follows it', funct
     await service.prints('confirmed order 1')
     service.signal('SIGINT')
     assert.deepEqual(await service.ends(), { code: null, signal: 'SIGINT' })
-    assert.equal(service.stderr, '')
+    assert.match(service.stderr, onlyNotes)
   })
 
   it('restarts under node --watch, after the job in progress', async () => {
@@ -96,7 +98,7 @@ describe('the path from the README to production, as a reader follows it', funct
     appendFileSync(join(one.folder, 'main.mjs'), "\nconsole.log('edited')\n")
     await service.prints(/confirmed order 1.*edited/s)
     assert.equal(await order(one), '1\n')
-    assert.equal(service.stderr, '')
+    assert.match(service.stderr, onlyNotes)
   })
 
   it('refuses to start in production if the variables do not arrive', async () => {
@@ -122,7 +124,8 @@ describe('the path from the README to production, as a reader follows it', funct
         .replace('LISTEN=10.0.0.1', `LISTEN=10.0.0.${i + 1}`)
         .replaceAll(/10\.0\.0\.(\d):7400/g, (_, host) => `127.0.0.1:${ports[host - 1]}`)
         .replace('/var/lib/orders', folder)
-      writeFileSync(join(folder, '.env'), `${variables}\n`)
+      // The clone may be in a temporary folder.
+      writeFileSync(join(folder, '.env'), `${variables}\nQUORATE_ACCEPT_RISKS=temporary-storage\n`)
     }
     for (const service of machines.map((one) => one.run(inProduction))) {
       await service.prints('is ready')

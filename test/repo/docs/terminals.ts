@@ -53,7 +53,7 @@ export async function withTerminals(
   const terminals: Terminal[] = []
   try {
     await use((...args) => {
-      const env = { ...process.env, FORCE_COLOR: '0' }
+      const env = { ...process.env, NODE_ENV: '', FORCE_COLOR: '0' }
       const child = spawn(node, args, { env, stdio: ['ignore', 'pipe', 'inherit'] })
       const terminal: Terminal = { child, lines: [], closed: once(child, 'close') }
       createInterface(child.stdout).on('line', (line) => terminal.lines.push(line))

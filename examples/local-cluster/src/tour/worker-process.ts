@@ -16,6 +16,10 @@ export interface Named {
   readonly term: number
 }
 
+/** This example stays on this machine, whatever the variables say, and also in a pod. */
+const inherited = Object.entries(process.env).filter(([name]) => !name.startsWith('QUORATE_'))
+const env = { ...Object.fromEntries(inherited), NODE_ENV: 'development' }
+
 export class WorkerProcess {
   readonly pid: number
   readonly startedAt = monotonicMs()
@@ -45,7 +49,9 @@ export class WorkerProcess {
   ) {
     this.#changed = changed
     // Workers do not inherit the tour's debugger or loader flags. Their errors are shown.
+    // A worker that is given no number of initial voters only joins.
     this.#child = fork(program, words, {
+      env: words.length > 1 ? env : { ...env, QUORATE_BOOTSTRAP: 'none' },
       execArgv: [],
       serialization: 'advanced',
       stdio: ['ignore', 'inherit', 'inherit', 'ipc', 'pipe'],

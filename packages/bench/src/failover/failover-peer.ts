@@ -54,7 +54,8 @@ const observed = Object.assign(ports, {
   },
 })
 const bootstrap = { expect: Number(expect) }
-const settings = { cluster, name, transport, timing, bootstrap } as const
+const logger = { debug() {}, info() {}, warn() {}, error: console.error }
+const settings = { cluster, name, transport, timing, bootstrap, logger } as const
 const peer = new Peer(onPorts(observed, settings), settings)
 
 process.on('message', (asked: PeerRequest) => {

@@ -42,6 +42,7 @@ export class Holders {
         discovery: { lan: false, seeds },
         storage: join(directory, `p${number}`),
         crashEvidence: 'off',
+        acceptRisks: ['temporary-storage'],
         ...choices,
       }
       const [execPath, ...execArgv] = [...lan.enter(number), process.execPath]

@@ -128,11 +128,7 @@ export async function peerOptionsOf(flags: SharedFlags): Promise<PeerOptions> {
     listen?.host ??
     (await dualStackHost(kubernetes, listen?.port ?? 0)) ??
     (await Promise.race([localHostFor(targets), pause(flags.timeout).then(() => undefined)]))
-  if (secret === undefined && host !== undefined && !/^(127\.|::1$|localhost$)/.test(host)) {
-    const text = `a peer on ${host} needs the cluster's secret; set QUORATE_SECRET or pass --secret-file`
-    throw new Failure(exitCodes.usage, text)
-  }
-  // Debian maps a machine's own name to 127.0.1.1. Leave such a choice to the peer, which warns.
+  // Debian maps a machine's own name to 127.0.1.1. Such a choice counts as no host.
   const isNamed = listen?.host ?? listed.find((target) => /^(127\.|localhost:)/.test(target))
   return {
     cluster,

@@ -2,7 +2,8 @@
 import { createReadStream } from 'node:fs'
 import { buffer } from 'node:stream/consumers'
 import { mayHoldSecret, notShown, type Secret, type Secrets } from '@quorate/kernel'
-import { secretFile, secretNames } from '@quorate/peer/internal'
+import type { PeerOptions } from '@quorate/peer'
+import { parsers, secretFile, secretNames } from '@quorate/peer/internal'
 import { exitCodes, Failure } from '../failure.ts'
 
 /** Files take precedence over the variables. Of two, the peer encrypts with the first. */
@@ -17,6 +18,14 @@ export async function readSecrets(files: readonly string[] = []): Promise<Secret
   if (accepted === undefined) return encrypting
   if (encrypting !== undefined) return [encrypting, accepted]
   throw new Failure(exitCodes.usage, 'a second secret needs QUORATE_SECRET or --secret-file')
+}
+
+/** For an observer. `serve` gets the peer's error, which lists all that it lacks. */
+export function requireSecretBeyondLoopback({ secret, listen }: PeerOptions): void {
+  if (secret !== undefined || listen?.host === undefined || parsers.isLoopbackHost(listen.host))
+    return
+  const text = `a peer on ${listen.host} needs the cluster's secret; set QUORATE_SECRET or pass --secret-file`
+  throw new Failure(exitCodes.usage, text)
 }
 
 /** Reads asynchronously, so that Ctrl-C ends the wait for a pipe or a terminal. */

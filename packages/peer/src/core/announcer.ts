@@ -1,21 +1,11 @@
-/**
- * Tells the application what has happened to its peer, through the logger and events. Without a
- * logger, a problem that needs an operator becomes a process warning, unless a listener got its event.
- */
+/** Tells the application what has happened to its peer, through the logger and events. */
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Address, Term } from '@quorate/kernel'
 import type { Cursor } from '@quorate/replicated-state'
-import { emitWarning } from '@quorate/runtime'
 import { copyOfMember } from '../model/copies.ts'
 import type { Leader, PeerEmitter } from '../model/events.ts'
 import { inabilityOf, type Quorum, unstableText } from '../model/quorum.ts'
-import {
-  guardedLogger,
-  isStalledWrite,
-  type Logger,
-  messageOf,
-  storageWarning,
-} from '../reporting/logger.ts'
+import { guardedLogger, type Logger, messageOf, storageWarning } from '../reporting/logger.ts'
 import { exitAfterFatal } from '../reporting/stderr-logger.ts'
 import type { Expiry } from '../status/expiry-causes.ts'
 import type { StallWarningFields } from '../status/stall-warning.ts'
@@ -28,40 +18,35 @@ type Notice<Type> = Extract<ClusterNotice, { type: Type }>
 export type NamedEmitter = PeerEmitter & { readonly name: string }
 
 export class Announcer {
-  /** The application's logger, guarded. Undefined if it gave none. */
-  readonly logger: Logger | undefined
+  /** The peer's logger, guarded. */
+  readonly logger: Logger
   readonly #peer: NamedEmitter
-  readonly #settings: Pick<PeerSettings, 'cluster' | 'logger' | 'exitsOnFatal'>
+  readonly #settings: Pick<PeerSettings, 'logger' | 'exitsOnFatal'>
 
   constructor(peer: NamedEmitter, settings: PeerSettings) {
-    this.logger = settings.logger && guardedLogger(settings.logger)
+    this.logger = guardedLogger(settings.logger)
     this.#peer = peer
     this.#settings = settings
   }
 
   warn(text: string, fields: object = {}): void {
     this.#log('warn', fields, text)
-    this.#warnProcess(text)
   }
 
   notReady(reason: string): void {
     this.#log('warn', { reason }, 'waiting for the cluster')
-    this.#warnProcess(`waiting for the cluster: ${reason}`)
   }
 
   storeUsage(fields: StoreWarningFields, text: string): void {
     this.#log('warn', { ...fields }, text)
-    this.#warnProcess(text)
   }
 
   stall(fields: StallWarningFields, text: string): void {
     this.#log('warn', { ...fields }, text)
-    this.#warnProcess(text)
   }
 
   gatewayProblem(error: unknown): void {
     this.#log('warn', { err: error }, `the ZooKeeper gateway has a problem: ${messageOf(error)}`)
-    this.#warnProcess(`the ZooKeeper gateway has a problem: ${error}`)
   }
 
   recoveryAsked(from: string): void {
@@ -90,7 +75,6 @@ export class Announcer {
       "to change the cluster's timing or limits, call peer.reconfigure() or run " +
       "`quorate reconfigure`; otherwise give this peer the cluster's values"
     this.#log('warn', { difference }, `${text}; ${advice}`)
-    this.#warnProcess(`${text}: ${difference}; ${advice}`)
   }
 
   clusterReplaced(
@@ -106,8 +90,7 @@ export class Announcer {
         ? joined
         : `recovered from a lost majority; changes after revision ${keptRevision} may be lost`
     this.#log('warn', { previous, keptRevision }, text)
-    if (!this.#peer.emit('cluster:recover', { previous, current, keptRevision }))
-      this.#warnProcess(text)
+    this.#peer.emit('cluster:recover', { previous, current, keptRevision })
   }
 
   /** `error` says why the storage cannot write. Undefined means that it can again. */
@@ -116,22 +99,19 @@ export class Announcer {
       this.#log('info', {}, 'storage is writable again')
       this.#peer.emit('storage:freed', {})
     } else {
-      const text = storageWarning(error)
-      this.#log('warn', { err: error }, text)
-      // A stalled write usually ends by itself. A listener may be only the dashboard's.
-      if (!isStalledWrite(error)) this.#warnProcess(`${text}: ${messageOf(error)}`)
+      this.#log('warn', { err: error }, storageWarning(error))
       this.#peer.emit('storage:full', { error })
     }
   }
 
   refused(reason: string): void {
     this.#log('warn', { reason }, `cannot join the cluster: ${reason}`)
-    this.#emitRefused(reason)
+    this.#peer.emit('refused', { reason })
   }
 
   notAdmitted(address: Address, reason: string, hasJoined: boolean): void {
     this.#log('warn', { address, reason }, `authentication failed: ${reason}`)
-    if (!hasJoined) this.#emitRefused(reason)
+    if (!hasJoined) this.#peer.emit('refused', { reason })
   }
 
   member({ change, member }: Notice<'member'>): void {
@@ -161,7 +141,7 @@ export class Announcer {
 
   sessionExpired(id: string, { cause, text }: Expiry): void {
     this.#log('warn', { session: id, status: 'expired', cause }, text)
-    if (!this.#peer.emit('session:expire', { id })) this.#warnProcess(text)
+    this.#peer.emit('session:expire', { id })
   }
 
   /** Calls `stop` between the log entry and the event, so that a listener finds the peer stopped. */
@@ -170,19 +150,9 @@ export class Announcer {
     stop()
     if (this.#peer.emit('fatal', { error })) return
     if (this.#settings.exitsOnFatal) exitAfterFatal(error, this.#settings.logger)
-    else this.#warnProcess(`stopped after a fatal error: ${error}`)
-  }
-
-  #emitRefused(reason: string): void {
-    if (!this.#peer.emit('refused', { reason })) this.#warnProcess(reason)
   }
 
   #log(level: keyof Logger, fields: object, message: string): void {
-    this.logger?.[level]({ peer: this.#peer.name, ...fields }, message)
-  }
-
-  #warnProcess(text: string): void {
-    if (this.logger === undefined)
-      emitWarning(`${this.#peer.name} of cluster ${this.#settings.cluster}: ${text}`)
+    this.logger[level]({ peer: this.#peer.name, ...fields }, message)
   }
 }

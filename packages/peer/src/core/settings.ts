@@ -1,11 +1,9 @@
 import type { RealTime } from '../async/real-time.ts'
 import type { ResolvedOptions } from '../options/peer-options.ts'
-import type { Logger } from '../reporting/logger.ts'
 import type { SetUp } from '../risks/set-up.ts'
 
 /** The settings that a peer needs in addition to its host. */
-export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter'> & {
-  readonly logger?: Logger | undefined
+export type PeerSettings = Pick<ResolvedOptions, 'cluster' | 'timing' | 'voter' | 'logger'> & {
   readonly bootstrap?: ResolvedOptions['bootstrap']
   readonly listen?: { readonly host?: string | undefined } | undefined
   readonly voter?: boolean | undefined

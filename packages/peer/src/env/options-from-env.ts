@@ -2,6 +2,7 @@
 import { notShown, optionError, QuorateError, type Secret, withoutSecrets } from '@quorate/kernel'
 import { emitWarning, resolveDnsNames, resolvePortsOptions, rotationRule } from '@quorate/runtime'
 import { given, requireBoolean, requireFields, requireRule } from '../arguments/rules.ts'
+import { leftoverIn } from '../options/leftovers.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { resolveOptions } from '../options/resolve.ts'
 import { withFieldsOf } from './merge.ts'
@@ -9,7 +10,6 @@ import * as parsers from './parsers.ts'
 import { scriptOptions } from './script-options.ts'
 import { readSecretFile } from './secret-file.ts'
 import { slipInName, slipInValue } from './slips.ts'
-import { oneMachineAdvice, recordRead } from './start-warnings.ts'
 import { type Environment, listNames, secretNames, variablesIn } from './variables.ts'
 
 type Options = Partial<PeerOptions>
@@ -56,7 +56,7 @@ const rows: Readonly<Record<string, Row>> = {
 export const peerVariables: readonly string[] = Object.keys(rows)
 
 interface Use {
-  /** Throws unless `QUORATE_LISTEN` names a host. Pass it in production. @default false */
+  /** Throws unless `QUORATE_LISTEN` names a host. @default false */
   readonly required?: boolean | undefined
   /**
    * Returns the options for a script in a replica's environment: no vote, `storage`, `bootstrap` or
@@ -69,8 +69,8 @@ interface Use {
  * Reads the variables of `quorate serve`, such as `QUORATE_LISTEN` and `QUORATE_SECRET_FILE`, and
  * returns only the options whose variables are set. Spread the result last, as in
  * `createPeer({ cluster: 'orders', ...optionsFromEnv(process.env, { required: true }) })`. An unknown
- * `QUORATE_` name causes a process warning, as does a value such as `${NAME}`. In production or in a
- * pod, so does a later peer without `listen.host`. See docs/reference/options.md.
+ * `QUORATE_` name causes a process warning, as does a value such as `${NAME}`.
+ * See docs/reference/options.md.
  *
  * @throws QuorateError ERR_QUORATE_OPTION with the variable's name: its value is invalid, or
  * `QUORATE_LISTEN` names no host although `required` or a variable of discovery is set.
@@ -79,7 +79,9 @@ export function optionsFromEnv(
   env: Environment = process.env,
   use: Use = {},
 ): Partial<PeerOptions> {
-  return readVariables(env, use)
+  const options = readVariables(env, use)
+  requireHostForDiscovery(env, options)
+  return options
 }
 
 /** Returns the options that the variables set. `code` has the options beside `runAs`. */
@@ -91,9 +93,11 @@ export function readVariables(source: Environment, use: Use, code: Options = {})
   const variables = variablesIn(env)
   for (const [name, text] of variables) {
     const slip = name in rows ? slipInValue(name, text) : slipInName(name, peerVariables)
-    if (slip !== undefined) warnOnce(source, slip)
+    // The peer itself warns of a leftover in its secret.
+    const isRepeated =
+      code.runAs && secretNames.includes(name) && leftoverIn(text, { isSecret: true })
+    if (slip !== undefined && !isRepeated) warnOnce(source, slip)
   }
-  recordRead(env)
   if (parsers.isOff(variables.get('QUORATE_ADOPT') ?? '')) variables.delete('QUORATE_ADOPT')
   const read: Partial<PeerOptions> & { secondSecret?: Secret } = {}
   try {
@@ -112,7 +116,6 @@ export function readVariables(source: Environment, use: Use, code: Options = {})
     }
     requireCompanions(variables, { ...code, ...merged })
     const options = script ? scriptOptions(merged, code, named.discovery) : merged
-    requireHostForDiscovery(variables, { ...code, ...options })
     checkValues(variables, { ...given(code), ...options })
     if (secondSecret === undefined) return options
     const [first] = [options.secret ?? code.secret].flat()
@@ -156,7 +159,7 @@ function warnOnce(source: Environment, text: string): void {
   emitWarning(text)
 }
 
-const requiredRule = `this machine's host and port, such as 10.0.0.1:7400, or each machine starts its own cluster (check that the variables reach the process; ${oneMachineAdvice})`
+const requiredRule = `this machine's host and port, such as 10.0.0.1:7400, or each machine starts its own cluster (check that the variables reach the process; to run all peers on one machine, set QUORATE_LISTEN=127.0.0.1 without a port)`
 
 function checkedUse(env: Environment, use: Use): Use {
   // Read as an environment, `{ required: true }` would require nothing.
@@ -221,7 +224,8 @@ function requireCompanions(variables: Map<string, string>, options: Options): vo
   }
 }
 
-function requireHostForDiscovery(variables: Map<string, string>, { listen }: Options): void {
+export function requireHostForDiscovery(env: Environment, { listen }: Options): void {
+  const variables = variablesIn(env)
   const isOn = (name: string) => variables.has(name) && !parsers.isOff(variables.get(name) ?? '')
   const source = [...listNames, 'QUORATE_LAN_INTERFACES', 'QUORATE_LAN'].find(isOn)
   if (source === undefined || listen?.host !== undefined) return
@@ -233,7 +237,10 @@ function requireHostForDiscovery(variables: Map<string, string>, { listen }: Opt
 function checkValues(variables: Map<string, string>, options: Partial<PeerOptions>): void {
   try {
     const resolved = resolveOptions({ cluster: 'any', secret: 'x'.repeat(32), ...options })
-    resolvePortsOptions(options.listen ? resolved : { ...resolved, advertise: undefined })
+    // A missing host has its own error, so leave out what depends on the host.
+    const discovery = { ...resolved.discovery, seeds: [] }
+    const hasHost = options.listen?.host !== undefined
+    resolvePortsOptions(hasHost ? resolved : { ...resolved, advertise: undefined, discovery })
     resolveDnsNames(resolved.discovery.dns)
   } catch (error) {
     if (!(error instanceof QuorateError)) throw error

@@ -3,8 +3,8 @@ import { isMainThread } from 'node:worker_threads'
 import { lifelineObstacle } from '@quorate/runtime'
 import { given } from '../arguments/rules.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
-import { stderrLogger } from '../reporting/stderr-logger.ts'
-import { readVariables } from './options-from-env.ts'
+import { whyDeployed } from './deployed.ts'
+import { readVariables, requireHostForDiscovery } from './options-from-env.ts'
 import { isLoopbackHost } from './parsers.ts'
 import type { Environment } from './variables.ts'
 
@@ -19,7 +19,6 @@ const defaults: readonly Default[] = [
   [['replica'], { bootstrap: 'auto' }, (it) => it.voter !== false && hostOf(it) !== 'lan'],
   [['replica'], { stopOnSignal: true }, () => isMainThread],
   [['replica'], { worker: true }, (it) => it.timing === 'datacenter' && it.transport !== 'quic'],
-  [['replica'], { logger: stderrLogger }, () => true],
   [['replica', 'script'], { crashEvidence: 'lifelines' }, hasUseForLifelines],
 ]
 
@@ -30,20 +29,16 @@ const defaults: readonly Default[] = [
 export function withRunAs(code: PeerOptions, env: Environment = process.env): PeerOptions {
   const role = code?.runAs
   if (role !== 'replica' && role !== 'script') return code
-  const script = role === 'script'
-  const use = { required: !script && requiresHost(env), script }
+  const use = { script: role === 'script' }
   const set = { ...given(code), ...readVariables(env, use, code) } as PeerOptions
   // A variable that names single times keeps the code's preset, with its defaults.
   const facts = typeof set.timing === 'object' ? { ...set, timing: code.timing } : set
   const rows = defaults.filter(([roles, , applies]) => roles.includes(role) && applies(facts))
-  return Object.assign({}, ...rows.map(([, value]) => value), set)
-}
-
-/** Tests and development containers run in pods too. */
-function requiresHost({ NODE_ENV = '', KUBERNETES_SERVICE_HOST }: Environment): boolean {
-  const mode = NODE_ENV.trim()
-  if (mode === 'test' || mode === 'development') return false
-  return mode === 'production' || Boolean(KUBERNETES_SERVICE_HOST)
+  const options = Object.assign({}, ...rows.map(([, value]) => value), set)
+  // A deployed replica gets one error for all that it lacks.
+  const isToldLater = options.bootstrap !== undefined && whyDeployed(undefined, env) !== undefined
+  if (!isToldLater) requireHostForDiscovery(env, options)
+  return options
 }
 
 function hasUseForLifelines(options: Options): boolean {

@@ -23,7 +23,7 @@ export interface Jobs {
   readonly call: <Result>(fn: () => Result, holds?: readonly string[]) => Promise<Awaited<Result>>
   /** Lists the running functions of `call`, on any peer, that the calling code is part of. */
   readonly enclosing: () => readonly JobCall[]
-  /** The `logger` option, guarded against its own errors. Undefined if the peer has none. */
+  /** The peer's logger, guarded against its own errors. Undefined in a test cluster without one. */
   readonly logger: Logger | undefined
   /** The clocks and timers for schedules, delays, backoffs and rates. A test cluster can skip them. */
   readonly time: RealTime

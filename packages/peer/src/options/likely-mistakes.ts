@@ -11,8 +11,6 @@ import type { PeerOptions } from './peer-options.ts'
 export interface Mistake {
   readonly option: string
   readonly text: string
-  /** Whether `optionsFromEnv` gives the same warning about a variable. */
-  readonly isLeftover?: boolean
 }
 
 const paddedText =
@@ -21,20 +19,10 @@ const paddedText =
 
 export const paddedSecretText = `secret ${paddedText}; trim it, or in a running cluster rotate to the trimmed secret`
 
-const loopbackText =
-  'listen.host is not set, so this peer listens on 127.0.0.1, and each machine or pod starts a ' +
-  "separate cluster with its own locks. Set it to this machine's address, or to '127.0.0.1' if " +
-  'all peers run here (for quorate serve, --listen or QUORATE_LISTEN)'
-
 /** Call this once the options are known to be valid. No text contains the secret. */
-export function likelyMistakes(options: PeerOptions, env: NodeJS.ProcessEnv): Mistake[] {
-  const { cluster, secret, listen, bootstrap, storage } = options
+export function likelyMistakes(options: PeerOptions): Mistake[] {
+  const { cluster, secret, storage } = options
   const mistakes: Mistake[] = []
-  // Peers on one machine need no secret, and each pod has its own loopback interface.
-  const suggestsMachines = secret !== undefined || Boolean(env.KUBERNETES_SERVICE_HOST)
-  if (bootstrap !== undefined && listen?.host === undefined && suggestsMachines) {
-    mistakes.push({ option: 'listen.host', text: loopbackText })
-  }
   if (cluster !== cluster.trim()) {
     const text = `cluster ${JSON.stringify(cluster)} ${paddedText}; trim it, unless a running or stored cluster has this name`
     mistakes.push({ option: 'cluster', text })
@@ -44,7 +32,7 @@ export function likelyMistakes(options: PeerOptions, env: NodeJS.ProcessEnv): Mi
     .flat()
     .map((one) => (typeof one === 'string' ? leftoverIn(one, { isSecret: true }) : undefined))
     .find(Boolean)
-  if (leftover) mistakes.push({ option: 'secret', text: `secret ${leftover}`, isLeftover: true })
+  if (leftover) mistakes.push({ option: 'secret', text: `secret ${leftover}` })
   const directory = typeof storage === 'string' ? storage : storage?.directory
   if (directory?.startsWith('~')) {
     const text = `storage starts with ~, which only a shell expands, so the directory is ${JSON.stringify(resolve(directory))}; pass that path to keep it, or build another with os.homedir()`

@@ -21,8 +21,8 @@ export interface PeerOptions {
    * Reads the `QUORATE_` variables, which beat the fields that they name, and sets the defaults of a role. See
    * "runAs" in docs/reference/options.md.
    *
-   * A `'replica'` is a process of a service. It requires a host in production, and defaults to
-   * `bootstrap: 'auto'`, `stopOnSignal` and warnings on stderr. Without a listener for `fatal`, that
+   * A `'replica'` is a process of a service. It defaults to `bootstrap: 'auto'` and
+   * `stopOnSignal`. Without a listener for `fatal`, that
    * event ends the process. A `'script'` joins the replicas' cluster, and never votes.
    * @default none
    */
@@ -359,7 +359,7 @@ export interface PeerOptions {
    * @default []
    */
   readonly acceptRisks?: readonly string[] | undefined
-  /** @default none; problems that need an operator become process warnings */
+  /** @default warnings and errors go to stderr */
   readonly logger?: Logger | undefined
 }
 
@@ -401,7 +401,7 @@ export interface ResolvedOptions {
   readonly acceptRisks?: readonly string[] | undefined
   /** @internal */
   readonly exitsOnFatal?: true
-  readonly logger: Logger | undefined
+  readonly logger: Logger
 }
 
 /** Whether the peer should warn if it finds no other. A replica may well be the only one. */

@@ -32,6 +32,7 @@ import {
 } from '../arguments/rules.ts'
 import { encodeMetadata } from '../model/metadata.ts'
 import type { Logger } from '../reporting/logger.ts'
+import { stderrLogger } from '../reporting/stderr-logger.ts'
 import { exactList, isExactList, resolveKubernetes } from './kubernetes.ts'
 import { defaultLan, isBlank } from './lists.ts'
 import type { PeerOptions, ResolvedOptions, TimingOptions } from './peer-options.ts'
@@ -414,8 +415,7 @@ function resolveAcceptRisks({ acceptRisks }: PeerOptions): Pick<ResolvedOptions,
   return { acceptRisks: acceptRisks.map((name) => name.trim()).filter(Boolean) }
 }
 
-function resolveLogger(logger: Logger | undefined): Logger | undefined {
-  if (logger === undefined) return undefined
+function resolveLogger(logger = stderrLogger): Logger {
   for (const level of ['debug', 'info', 'warn', 'error'] as const) {
     const isFunction = typeof logger?.[level] === 'function'
     requireRule(`logger.${level}`, logger?.[level], isFunction, 'a function (fields, message)')

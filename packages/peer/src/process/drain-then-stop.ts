@@ -135,10 +135,7 @@ function warnOnExit(peer: Peer): () => void {
     const text =
       'the process exits before its peer has stopped, so the cluster sees a crash; set ' +
       'stopOnSignal: { delayExit: true }, or await peer.drain() and peer.stop() before process.exit()'
-    const { logger } = peer.jobs
-    if (logger !== undefined) return logger.warn({ peer: peer.name }, text)
-    // `emitWarning` waits for the next tick, which never comes.
-    process.emit('warning', Object.assign(new Error(`${peer.name}: ${text}`), { name: 'Warning' }))
+    peer.jobs.logger?.warn({ peer: peer.name }, text)
   }
   process.once('exit', warn)
   return () => process.off('exit', warn)

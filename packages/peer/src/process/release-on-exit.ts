@@ -22,7 +22,7 @@ import { ownThreads } from '../worker/main/own-threads.ts'
 
 interface Releasing {
   readonly host: PeerHost
-  readonly logger: Logger | undefined
+  readonly logger: Logger
   readonly stopPeer: () => void
 }
 
@@ -36,7 +36,7 @@ export function watchBeforeThread(): void {
 /** Returns a factory whose host is released when the process exits, until `ended` resolves. */
 export function releasedOnExit(
   createHost: HostFactory,
-  logger: Logger | undefined,
+  logger: Logger,
   ended: Promise<void>,
 ): HostFactory {
   watchPendingWork(ownThreads)
@@ -88,11 +88,7 @@ function reasonOf(work: PendingWork): string {
 }
 
 function warn({ host, logger }: Releasing, text: string): void {
-  const message = `${host.name}: ${text}`
-  // `emitWarning` waits for the next tick, which never comes.
-  if (logger === undefined)
-    return void process.emit('warning', Object.assign(new Error(message), { name: 'Warning' }))
   guardedLogger(logger).warn({ peer: host.name }, text)
   // An asynchronous logger never writes its line.
-  if (logger !== stderrLogger) writeSync(2, `Warning: ${message}\n`)
+  if (logger !== stderrLogger) writeSync(2, `Warning: ${host.name}: ${text}\n`)
 }

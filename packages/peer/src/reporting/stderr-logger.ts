@@ -1,7 +1,7 @@
-/** The default logger of `runAs: 'replica'`: warnings and errors on stderr, at a bounded rate. */
+/** The default logger: warnings and errors on stderr, at a bounded rate. */
 import { inspect } from 'node:util'
 import { type RealTime, realTime } from '../async/real-time.ts'
-import { type Logger, messageOf, silentLogger } from './logger.ts'
+import { guardedLogger, type Logger, messageOf, silentLogger } from './logger.ts'
 
 const periodMs = 60_000
 const linesOfKind = 10
@@ -36,8 +36,14 @@ export function boundedLog(level: string, time: RealTime = realTime): Logger['wa
   }
 }
 
+/** Tells something that is no problem. The default logger leaves out the level `info`. */
+export function printNote(logger: Logger, message: string): void {
+  if (logger === stderrLogger) print('note', message)
+  else guardedLogger(logger).info({}, message)
+}
+
 /** Ends the process after a `fatal` event that had no listener. */
-export function exitAfterFatal(error: unknown, logger: Logger | undefined): void {
+export function exitAfterFatal(error: unknown, logger: Logger): void {
   // The application's logger may write later, or somewhere else.
   const fields = logger === stderrLogger ? {} : { err: error }
   print('error', 'the process exits, because its peer has stopped with a fatal error', fields)

@@ -50,7 +50,7 @@ function keyOf({ name, subject = '' }: Finding): string {
 
 function riskOf({ name, fact }: Finding): ReportedRisk {
   const [harm, remedy = ''] = riskTable[name].split('; ')
-  // A peer's name may have control characters, and Node prints a process warning as it is.
+  // A peer's name may have control characters, and a logger may print them as they are.
   const text = fact.replace(/[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu, '?')
   return { name, warning: `${text}, so ${harm}`, remedy }
 }

@@ -3,14 +3,14 @@
  * Only the leader asks other peers, and only over links that are open.
  */
 import type { ReportedRisk } from '@quorate/cluster'
-import type { Instant, Secrets } from '@quorate/kernel'
+import type { Instant } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import type { AdminRequests } from '../admin/admin-requests.ts'
 import type { PeerHost } from '../contract/peer-host.ts'
 import { shortWindowMs } from './clock-comparison.ts'
 import * as checks from './cluster-checks.ts'
 import { RiskStates } from './risk-states.ts'
-import { hasExampleSecret, isBeyondLoopback, type SetUp } from './set-up.ts'
+import { isBeyondLoopback, type SetUp } from './set-up.ts'
 import { Survey } from './survey.ts'
 import type { Finding } from './table.ts'
 
@@ -45,7 +45,6 @@ export class RiskWatch {
   readonly #fixed: Finding[] = []
   readonly #jobs = new Set<object>()
   #jobAt: Instant = Number.NEGATIVE_INFINITY
-  #hasExampleSecret: boolean
   #machine: string | undefined
   /** The results of the last two looks at the directory. A rejoin moves its files for a moment. */
   #lostFiles: readonly (string | undefined)[] = []
@@ -59,7 +58,6 @@ export class RiskWatch {
     this.#ports = ports
     this.#setUp = setUp
     this.#states = new RiskStates(setUp.accepted)
-    this.#hasExampleSecret = setUp.hasExampleSecret
     this.#survey = new Survey(host.clock, async (only) => {
       const request = { only, timeoutMs, probesLinks: false, isPassive: true }
       return (await admin.askReports(request))[0]
@@ -71,9 +69,9 @@ export class RiskWatch {
   }
 
   start(): void {
-    const { hasAdopt, isProduction, readMachine, checksAtStart } = this.#setUp
-    const { address, isAdopted } = this.#ports.host
-    if (!isProduction && !isBeyondLoopback(address)) return
+    const { hasAdopt, isDeployed, readMachine, checksAtStart } = this.#setUp
+    const { isAdopted } = this.#ports.host
+    if (!isDeployed) return
     if (hasAdopt && !isAdopted) {
       const fact = 'adopt is set, although the storage directory is no copy'
       this.#fixed.push({ name: 'adopt-left-set', fact })
@@ -86,10 +84,6 @@ export class RiskWatch {
   stop(): void {
     this.#stopped.abort()
     this.#cancel()
-  }
-
-  onSecret(secret: Secrets): void {
-    this.#hasExampleSecret = hasExampleSecret(secret)
   }
 
   /** Notes a job, or a worker that waits for jobs, until the result is called. */
@@ -151,8 +145,6 @@ export class RiskWatch {
       const fact = `the storage directory ${directory} or some of its files were deleted or moved`
       findings.push({ name: 'deleted-storage', fact })
     }
-    if (this.#hasExampleSecret)
-      findings.push({ name: 'example-secret', fact: "the secret is one from Quorate's manual" })
     if ((this.#jobs.size > 0 || now - this.#jobAt < recentJobMs) && this.#setUp.lacksHandler()) {
       const fact = 'nothing handles SIGTERM in this process, which runs jobs'
       findings.push({ name: 'unhandled-sigterm', fact })

@@ -3,32 +3,22 @@ import { createHash } from 'node:crypto'
 import { readFile, realpath } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { isMainThread } from 'node:worker_threads'
-import { type Address, parseAddress, type Secrets } from '@quorate/kernel'
+import { type Address, parseAddress } from '@quorate/kernel'
 import { gracePeriodSeconds, isLoopback, lostFilesCheck } from '@quorate/runtime'
-import { isProduction } from '../env/start-warnings.ts'
+import { readLineage } from '../env/ancestors.ts'
 import { defaultDrainMs } from '../jobs/drain-options.ts'
 import type { ResolvedOptions } from '../options/peer-options.ts'
 import { didYouMean, nearestNames } from '../reporting/nearest-names.ts'
 import { checkPlace } from './directory.ts'
-import { judgeAncestors, readAncestors } from './signal-path.ts'
+import { judgeAncestors } from './signal-path.ts'
 import { type Finding, riskTable } from './table.ts'
-
-/** Those of every release's manual. */
-const exampleSecrets = [
-  'at least sixteen characters',
-  'the same on all three',
-  'a string or bytes, at least 16 long',
-  'a text or bytes, at least 16 long',
-]
 
 /** What the checks know besides the cluster. The test kit's peers have none, and so run no check. */
 export interface SetUp {
   readonly accepted: readonly string[]
-  /** Whether the peer counts as deployed even on loopback. */
-  readonly isProduction: boolean
+  readonly isDeployed: boolean
   readonly isReplica: boolean
   readonly hasAdopt: boolean
-  readonly hasExampleSecret: boolean
   readonly lacksHandler: () => boolean
   /** The functions below may reject, or never settle. */
   readonly readMachine: () => Promise<string | undefined>
@@ -38,7 +28,11 @@ export interface SetUp {
   readonly findLostFiles: () => Promise<string | undefined>
 }
 
-export function setUpOf(options: ResolvedOptions, lacksHandler: () => boolean): SetUp {
+export function setUpOf(
+  options: ResolvedOptions,
+  isDeployed: boolean,
+  lacksHandler: () => boolean,
+): SetUp {
   const { env } = process
   const { cluster, storage, stopOnSignal, discovery } = options
   // The application may change its folder later, and a deploy may move a symbolic link.
@@ -48,16 +42,15 @@ export function setUpOf(options: ResolvedOptions, lacksHandler: () => boolean): 
   const hasLostFiles = lostFilesCheck()
   return {
     accepted: options.acceptRisks ?? [],
-    isProduction: isProduction(env),
+    isDeployed,
     isReplica: options.bootstrap !== undefined,
     hasAdopt: storage?.adopt === true,
-    hasExampleSecret: hasExampleSecret(options.secret),
     lacksHandler: () => isMainThread && lacksHandler(),
     readMachine: async () =>
       machineOf(cluster, await readFile('/proc/sys/kernel/random/boot_id', 'utf8')),
     checksAtStart: [
       async () => (directory ? await checkPlace(await realPath(directory)) : []),
-      async () => (isMainThread ? judgeAncestors(await readAncestors(), env) : []),
+      async () => (isMainThread ? judgeAncestors(readLineage().slice(1), env) : []),
     ],
     checkPod: async (address, stopped) => {
       if (!stopOnSignal || discovery.kubernetes === undefined) return []
@@ -74,10 +67,6 @@ export function setUpOf(options: ResolvedOptions, lacksHandler: () => boolean): 
 
 export function isBeyondLoopback(address: Address): boolean {
   return !isLoopback(parseAddress(address)?.host ?? '127.0.0.1')
-}
-
-export function hasExampleSecret(secrets: Secrets | undefined): boolean {
-  return [secrets ?? []].flat().some((one) => exampleSecrets.includes(`${Buffer.from(one)}`.trim()))
 }
 
 /** A boot id has 122 random bits, so its hash does not reveal it. Containers share their host's. */

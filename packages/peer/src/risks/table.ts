@@ -23,7 +23,6 @@ export const riskTable = {
   'deleted-storage':
     "a restart loses this peer's data; run quorate backup, and restart one replica at a time on an empty directory",
   'adopt-left-set': 'a start from an old copy could lose writes; remove adopt or QUORATE_ADOPT',
-  'example-secret': 'any process can vote and write; rotate to a random secret',
   'swallowed-sigterm':
     'SIGTERM does not arrive, and each deploy cuts jobs off; start Node directly, or with exec',
   'short-grace-period': 'jobs may be killed during the drain; raise terminationGracePeriodSeconds',

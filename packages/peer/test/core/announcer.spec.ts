@@ -1,7 +1,5 @@
 import assert from 'node:assert/strict'
 import { EventEmitter } from 'node:events'
-import { setImmediate } from 'node:timers/promises'
-import { QuorateError } from '@quorate/kernel'
 import { Announcer } from '../../src/core/announcer.ts'
 
 const voters = [...'abc'].map((id) => ({ id, name: id, isFull: false }))
@@ -42,27 +40,5 @@ describe('a log message about a failure', () => {
     announcer.fatal(new Error('the cause'), () => {})
     assert.equal(messages.length, 4)
     for (const message of messages) assert.match(message, /^\w.*: the cause$/)
-  })
-})
-
-describe('a full disk without a logger', () => {
-  async function warningsFor(error, peer = new EventEmitter()) {
-    const warnings = []
-    const keep = ({ message }) => warnings.push(message)
-    process.on('warning', keep)
-    new Announcer(peer, { cluster: 'c' }).storage(error)
-    await setImmediate()
-    process.off('warning', keep)
-    return warnings
-  }
-
-  it("causes a process warning, also beside a listener such as the dashboard's", async () => {
-    for (const peer of [new EventEmitter(), new EventEmitter().on('storage:full', () => {})])
-      assert.match((await warningsFor(new Error('ENOSPC'), peer)).join(), /is full: ENOSPC$/)
-  })
-
-  it('is told apart from a stalled write', async () => {
-    const error = new QuorateError('ERR_QUORATE_STORAGE', 'slow', { problem: 'no-answer' })
-    assert.deepEqual(await warningsFor(error), [])
   })
 })

@@ -4,10 +4,8 @@ import { wanTiming } from '@quorate/kernel'
 import { lifelineObstacle } from '@quorate/runtime'
 import { optionsFromEnv } from '../../src/env/options-from-env.ts'
 import { withRunAs } from '../../src/env/run-as.ts'
-import { startWarnings } from '../../src/env/start-warnings.ts'
 import { resolveOptions } from '../../src/options/resolve.ts'
 import { silentLogger } from '../../src/reporting/logger.ts'
-import { stderrLogger } from '../../src/reporting/stderr-logger.ts'
 
 const secret = 'q0Zr7mJ3u1xT9bVn4cK8sLw2eHf6yAd5'
 const production = { NODE_ENV: 'production' }
@@ -24,7 +22,7 @@ const machine = {
 const lifelines = lifelineObstacle() === undefined ? 'lifelines' : undefined
 
 const replica = (code = {}, env = {}) =>
-  withRunAs({ cluster: 'orders', runAs: 'replica', ...code }, env)
+  withRunAs({ cluster: 'orders', runAs: 'replica', ...code }, { NODE_ENV: 'test', ...env })
 const script = (code = {}, env = {}) => replica({ runAs: 'script', ...code }, env)
 const refusal = (option) => (error) =>
   error.code === 'ERR_QUORATE_OPTION' && error.data.option === option
@@ -38,7 +36,6 @@ describe('runAs', () => {
   })
 
   afterEach(() => {
-    optionsFromEnv({})
     process.env = real
     mock.restoreAll()
   })
@@ -73,7 +70,7 @@ describe('runAs', () => {
   })
 
   describe('of a replica', () => {
-    const defaults = { bootstrap: 'auto', stopOnSignal: true, logger: stderrLogger }
+    const defaults = { bootstrap: 'auto', stopOnSignal: true }
 
     it('sets exactly these options on a laptop', () => {
       assert.deepEqual(replica(), { cluster: 'orders', runAs: 'replica', ...defaults })
@@ -177,18 +174,6 @@ describe('runAs', () => {
       assert.throws(() => replica({}, { ...env, QUORATE_DATA: 'memory' }), refusal('QUORATE_DATA'))
     })
 
-    it('requires a host in production, and in a pod unless it tests or develops', () => {
-      const strict = [production, { NODE_ENV: 'production\r' }, pod, { ...pod, NODE_ENV: 'qa' }]
-      for (const env of strict) {
-        assert.throws(() => replica({}, env), refusal('QUORATE_LISTEN'))
-        assert.throws(() => replica({ listen: { port: 7400 } }, env), refusal('QUORATE_LISTEN'))
-        assert.ok(replica({}, { ...env, QUORATE_LISTEN: '127.0.0.1' }))
-        assert.ok(replica({ listen: { host: '127.0.0.1' } }, env))
-      }
-      for (const NODE_ENV of ['test', 'development']) assert.ok(replica({}, { ...pod, NODE_ENV }))
-      assert.ok(replica({}, { NODE_ENV: 'qa' }))
-    })
-
     it("accepts the code's host for a list in the variables", () => {
       const code = { listen: { host: '0.0.0.0', port: 7400 } }
       const env = { ...machine, QUORATE_LISTEN: undefined }
@@ -204,18 +189,14 @@ describe('runAs', () => {
       ]
       for (const host of ['127.0.0.1', 'localhost', '::1']) {
         const code = { listen: { host, port: 7400 } }
-        for (const env of variables.flatMap((one) => [one, { ...one, ...production }])) {
+        for (const env of variables) {
           assert.throws(() => replica(code, env), refusal('QUORATE_LISTEN'))
+          // `createPeer` then refuses it, together with all else that it lacks.
+          assert.equal(replica(code, { ...env, ...production }).listen.host, undefined)
           assert.ok(replica(code, { ...env, QUORATE_LISTEN: '127.0.0.1' }))
         }
         assert.deepEqual(replica(code, { ...production, QUORATE_LAN: 'off' }).listen, code.listen)
       }
-    })
-
-    it('warns once of a missing host in a pod that tests', () => {
-      process.env = { ...pod, NODE_ENV: 'test' }
-      const { missingHost, mistakes } = startWarnings(replica({}, process.env))
-      assert.deepEqual([Boolean(missingHost), mistakes], [true, []])
     })
 
     it("only joins with host: 'lan', voter: false or QUORATE_BOOTSTRAP=none", () => {

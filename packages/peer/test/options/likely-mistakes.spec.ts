@@ -3,18 +3,10 @@ import { likelyMistakes } from '../../src/options/likely-mistakes.ts'
 import type { PeerOptions } from '../../src/options/peer-options.ts'
 
 const secret = 'q0Zr7mJ3u1xT9bVn4cK8sLw2eHf6yAd5'
-const pod = { KUBERNETES_SERVICE_HOST: '127.0.0.1' }
 const bootstrap = 'auto'
 
-const cases: [string, Partial<PeerOptions>, string[], NodeJS.ProcessEnv?][] = [
+const cases: [string, Partial<PeerOptions>, string[]][] = [
   ['a first program on one machine', { bootstrap }, []],
-  ['a secret without a host', { bootstrap, secret }, ['listen.host']],
-  ['an unset host', { bootstrap, secret, listen: { host: undefined, port: 1 } }, ['listen.host']],
-  ['an initial voter without a host', { bootstrap: { expect: 1 }, secret }, ['listen.host']],
-  ['a pod without a host', { bootstrap }, ['listen.host'], pod],
-  ['an empty variable of a pod', { bootstrap }, [], { KUBERNETES_SERVICE_HOST: '' }],
-  ['loopback by name', { bootstrap, secret, listen: { host: '127.0.0.1' } }, [], pod],
-  ['a peer that only joins', { secret }, [], pod],
   ['a line end after the name', { cluster: 'orders\r' }, ['cluster']],
   ['a byte order mark before the name', { cluster: '\ufefforders' }, ['cluster']],
   ['spaces inside', { cluster: 'my orders', secret: 'correct horse battery' }, []],
@@ -30,9 +22,9 @@ const cases: [string, Partial<PeerOptions>, string[], NodeJS.ProcessEnv?][] = [
 ]
 
 describe('likely mistakes in valid options', () => {
-  for (const [name, options, expected, env = {}] of cases) {
+  for (const [name, options, expected] of cases) {
     it(`finds ${expected.join() || 'none'} for ${name}`, () => {
-      const mistakes = likelyMistakes({ cluster: 'orders', ...options }, env)
+      const mistakes = likelyMistakes({ cluster: 'orders', ...options })
       assert.deepEqual(
         mistakes.map(({ option }) => option),
         expected,

@@ -3,6 +3,7 @@ import { datacenterTiming, lanTiming, localTiming, QuorateError, wanTiming } fro
 import { defaultLimits } from '@quorate/replicated-state'
 import type { PeerOptions } from '../../src/options/peer-options.ts'
 import { resolveOptions, resolveTimes } from '../../src/options/resolve.ts'
+import { stderrLogger } from '../../src/reporting/stderr-logger.ts'
 
 const refused: [name: string, options: unknown, option: string, words: RegExp][] = [
   ['no options', undefined, 'options', /an object, got undefined/],
@@ -236,7 +237,7 @@ describe('options', () => {
       worker: false,
       stopOnSignal: false,
       releaseOnExit: false,
-      logger: undefined,
+      logger: stderrLogger,
     })
   })
 

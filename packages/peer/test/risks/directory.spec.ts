@@ -10,6 +10,24 @@ const places = [
   ['tmpfs', '/ /run tmpfs', '/run/data', /memory \(tmpfs\)/],
   ['an emptyDir', `${pod}/kubernetes.io~empty-dir/data /data ext4`, '/data/q', /emptyDir/],
   ["an emptyDir's subPath", `${pod}/kubernetes.io~empty-dir/all/q /q xfs`, '/q', /emptyDir/],
+  [
+    "a container's btrfs subvolume",
+    '/btrfs/subvolumes/4f2a / btrfs',
+    '/data',
+    /container's own layer/,
+  ],
+  [
+    "an image's VOLUME in a pod",
+    '/io.containerd.grpc.v1.cri/containers/77d0/volumes/b3c9 /data ext4',
+    '/data/q',
+    /VOLUME/,
+  ],
+  [
+    "an image's VOLUME in Docker",
+    `/var/lib/docker/volumes/${'5e'.repeat(32)}/_data /data ext4`,
+    '/data',
+    /VOLUME/,
+  ],
   ['/tmp', '/ / ext4', '/tmp/data', /temporary folder/],
   ['a mounted /var/tmp', '/ /var/tmp xfs', '/var/tmp', /temporary folder/],
   ['NFS', '/ /data nfs4', '/data/q', /network file system \(nfs4\)/],
@@ -30,14 +48,22 @@ describe('the place of the storage directory', () => {
     it(`is ${pattern ? 'a' : 'no'} risk in ${what}`, () => {
       const [root, point, type] = mount.split(' ')
       const mountinfo = `310 1 0:5 / /dev rw - tmpfs none rw\n31 1 8:1 ${root} ${point} rw shared:1 master:2 - ${type} none rw\n`
-      const findings = judgePlace(path, mountIn(mountinfo, '31'), true)
+      const findings = judgePlace(path, mountIn(mountinfo, '31'), { isContainer: true })
       if (pattern) assert.match(findings[0].fact, pattern)
       else assert.deepEqual(findings, [])
     })
   }
 
   it("is no risk on a device's own overlay", () => {
-    assert.deepEqual(judgePlace('/data', { root: '/', point: '/', type: 'overlay' }, false), [])
+    assert.deepEqual(judgePlace('/data', { root: '/', point: '/', type: 'overlay' }, {}), [])
+  })
+
+  it("is a risk on Fly.io's root, and on an overlay that writes to memory", () => {
+    const factOf = (point, around) =>
+      judgePlace('/data', { root: '/', point, type: 'overlay' }, around)[0]?.fact
+    assert.match(factOf('/', { isOnFly: true }), /Fly Machine's root/)
+    assert.equal(factOf('/data', { isOnFly: true }), undefined)
+    assert.match(factOf('/', { isOverMemory: true }), /overlay on tmpfs/)
   })
 
   it('is unknown if the kernel names no mount', () => {

@@ -4,20 +4,20 @@ import { RiskStates } from '../../src/risks/risk-states.ts'
 import { lastingRisks, riskTable } from '../../src/risks/table.ts'
 
 const names = (risks) => risks.map(({ name }) => name)
-const secret = { name: 'example-secret', fact: 'a fact' }
+const adopt = { name: 'adopt-left-set', fact: 'a fact' }
 const unlisted = (subject) => ({ name: 'unlisted-replica', fact: subject, subject })
 
 describe('the states of risks', () => {
   it('log a risk once, and again only after an hour without it', () => {
     const states = new RiskStates([])
-    assert.deepEqual(names(states.update([secret], 0)), ['example-secret'])
-    assert.deepEqual(states.update([secret], 1), [])
+    assert.deepEqual(names(states.update([adopt], 0)), ['adopt-left-set'])
+    assert.deepEqual(states.update([adopt], 1), [])
     states.update([], 2)
     assert.deepEqual(states.current, [])
-    assert.deepEqual(states.update([secret], 3), [])
-    assert.deepEqual(names(states.current), ['example-secret'])
+    assert.deepEqual(states.update([adopt], 3), [])
+    assert.deepEqual(names(states.current), ['adopt-left-set'])
     states.update([], 4)
-    assert.deepEqual(names(states.update([secret], 3_700_000)), ['example-secret'])
+    assert.deepEqual(names(states.update([adopt], 3_700_000)), ['adopt-left-set'])
   })
 
   it('stay quiet through a long deploy, in which each new replica is unlisted for a while', () => {
@@ -36,12 +36,12 @@ describe('the states of risks', () => {
   })
 
   it('leave out what is accepted', () => {
-    const states = new RiskStates(['example-secret'])
-    assert.deepEqual([states.update([secret], 0), states.current], [[], []])
+    const states = new RiskStates(['adopt-left-set'])
+    assert.deepEqual([states.update([adopt], 0), states.current], [[], []])
   })
 
   it("keep a peer's name from controlling the terminal", () => {
-    const [risk] = new RiskStates([]).update([{ ...secret, fact: 'a\x1b[2J\nb' }], 0)
+    const [risk] = new RiskStates([]).update([{ ...adopt, fact: 'a\x1b[2J\nb' }], 0)
     assert.match(risk.warning, /^a\?\[2J\?b, so /)
   })
 })

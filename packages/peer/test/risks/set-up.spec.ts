@@ -1,16 +1,9 @@
 import assert from 'node:assert/strict'
 import { optionsFromEnv } from '../../src/env/options-from-env.ts'
 import { resolveOptions } from '../../src/options/resolve.ts'
-import { hasExampleSecret, machineOf, unknownRiskWarnings } from '../../src/risks/set-up.ts'
+import { machineOf, unknownRiskWarnings } from '../../src/risks/set-up.ts'
 
 describe('the set-up of a peer', () => {
-  it('has an example secret also as bytes from a file, or as the second one', () => {
-    const [example, own] = ['at least sixteen characters', 'Zb1v0r3Jq8m2Xc7Lk5Tn']
-    assert.ok(hasExampleSecret(Buffer.from(`${example}\n`)))
-    assert.ok(hasExampleSecret([own, example]))
-    assert.ok(!hasExampleSecret(own) && !hasExampleSecret(undefined))
-  })
-
   it('names its machine by a hash, which differs between clusters', () => {
     const bootId = '6b0f2a3e-0c1d-4f5a-9b7e-2d8c4a1e6f30\n'
     assert.match(machineOf('a', bootId), /^[\w-]{12}$/)

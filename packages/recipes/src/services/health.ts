@@ -13,7 +13,7 @@ export interface HealthOptions {
   /**
    * The instance is healthy if this returns true in time. `signal` aborts on timeout or when the
    * result is no longer needed. If a check ignores it, the next check waits for it. The first error
-   * (a throw, a timeout or a non-boolean result) becomes a process warning.
+   * (a throw, a timeout or a non-boolean result) is logged as a warning.
    */
   readonly check: (signal: AbortSignal) => boolean | Promise<boolean>
   /** From the end of one check to the next, in milliseconds. @default 5000 */

@@ -19,6 +19,9 @@ import {
 } from '@quorate/simulator/world'
 import { unslicedTime } from './world-time.ts'
 
+/** A test causes its faults on purpose. */
+export const quietLogger: Logger = { debug() {}, info() {}, warn() {}, error: console.error }
+
 /** One process run of a peer. */
 export interface PeerRun {
   readonly process: SimulatedProcess
@@ -167,10 +170,12 @@ export class Member {
         : { voter: false as const }),
       timing: this.#cluster.timing,
       time: timeOf?.(process) ?? unslicedTime,
-      logger: this.#cluster.logger,
+      logger: this.#cluster.logger ?? quietLogger,
       ...this.#cluster.settingsOf(this),
     }
     const peer = new Peer(onPorts(this.#cluster.portsOf(process, this.#disk), settings), settings)
+    // As in the test kit, the recipes' problems then become process warnings.
+    if (this.#cluster.logger === undefined) Object.assign(peer.jobs, { logger: undefined })
     peer.on('fatal', ({ error }) => this.#cluster.fatal.push(`${this.name}: ${error}`))
     this.run = { process, peer }
     return this.run

@@ -45,7 +45,6 @@ const secretMismatches: ReadonlySet<RefusalReason> = new Set([
   'other-needs-one',
 ])
 
-/** The code makes this a process warning if the peer has no logger. */
 function otherSecretError(text: string, reason: RefusalReason): Error {
   const advice =
     'give each project its own cluster name, or all peers of one project the same secret'

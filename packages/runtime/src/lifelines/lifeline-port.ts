@@ -47,7 +47,7 @@ export class LifelinePort implements Lifelines {
   perform(action: LifelineAction): void {
     switch (action.type) {
       case 'warn':
-        return this.#warn(Object.assign(new Error(action.text), { name: 'LifelineWarning' }))
+        return this.#warn(new Error(action.text))
       case 'dial':
         return void this.#dial(action)
       case 'reset':

@@ -8,6 +8,7 @@ import type { Leader, Member, PeerEvents, PeerOptions, Quorum } from 'quorate'
 import { answerLimitMs, describeEvent, describeState, type PeerReport } from '../diagnosis.ts'
 import { type TransportName, transport } from '../each-transport.ts'
 import { trackProcess } from '../leftovers.ts'
+import { withTestStorage } from '../test-storage.ts'
 import { until, within } from '../until.ts'
 
 export interface Asked {
@@ -71,7 +72,8 @@ export class PeerProcess {
   constructor(options: PeerOptions, enter: readonly string[] = [], program = currentProgram) {
     this.#endsWithinMs = endsWithinMs[options.transport ?? transport]
     const [execPath = '', ...execArgv] = [...enter, process.execPath]
-    this.#child = fork(program, [JSON.stringify(options)], {
+    const all = program === currentProgram ? withTestStorage(options) : options
+    this.#child = fork(program, [JSON.stringify(all)], {
       execPath,
       execArgv,
       serialization: 'advanced',

@@ -7,6 +7,7 @@ import { answerLimitMs, type PeerReport } from '../diagnosis.ts'
 import { trackProcess } from '../leftovers.ts'
 import { monotonicMs } from '../monotonic.ts'
 import { uniqueCluster } from '../peers.ts'
+import { withTestStorage } from '../test-storage.ts'
 import { until, within } from '../until.ts'
 
 interface Write {
@@ -90,7 +91,8 @@ export class Replicas {
     const name = `r${++this.#count}`
     const options = { cluster: this.#cluster, name, bootstrap: 'auto', ...this.#options, ...more }
     const [execPath = '', ...execArgv] = [...enter, process.execPath]
-    const child = fork(program, [JSON.stringify(options)], {
+    const all = program === currentProgram ? withTestStorage(options as PeerOptions) : options
+    const child = fork(program, [JSON.stringify(all)], {
       execPath,
       execArgv,
       serialization: 'advanced',

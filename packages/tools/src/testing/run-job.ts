@@ -83,7 +83,7 @@ export async function runJob(job: Job, setting: Setting): Promise<Outcome> {
     ...(job.checksEveryStep && { QUORATE_CHECK_EVERY_STEP: '1' }),
   }
   // Mocha would add these options to ours, so a forgotten filter would leave tests out unnoticed.
-  // If CI itself runs in a pod, each peer without a host would warn.
+  // If CI itself runs in a pod, a sample that runs without NODE_ENV would count as deployed.
   const { MOCHA_OPTIONS: _, KUBERNETES_SERVICE_HOST: _pod, ...env } = setting.env
   // Windows reads TEMP, and every other system TMPDIR.
   const temporary = { TMPDIR: folder, TEMP: folder }

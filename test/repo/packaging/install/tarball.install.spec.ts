@@ -113,8 +113,8 @@ for (const call of calls) {
 
 const overQuic = `
 import { createPeer } from 'quorate'
-process.on('warning', ({ message }) => console.log(message))
-const options = { bootstrap: { expect: 1 }, discovery: { lan: false }, transport: 'quic' }
+const logger = { debug() {}, info() {}, warn: (_, text) => console.log(text), error() {} }
+const options = { logger, bootstrap: { expect: 1 }, discovery: { lan: false }, transport: 'quic' }
 const peer = await createPeer({ cluster: 'installed', ...options })
 await peer.ready()
 await peer.stop()

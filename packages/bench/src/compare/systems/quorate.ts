@@ -195,6 +195,7 @@ export async function commands(
       bootstrap: { expect: size },
       timing: presets[timing],
       storage: { directory: join(directory, `p${i + 1}`) },
+      acceptRisks: ['temporary-storage'],
       ...overrides,
     }
     return [process.execPath, ...nodeArguments, path, JSON.stringify(options)]

@@ -163,6 +163,7 @@ async function createHosts(): Promise<Device[]> {
       cluster: 'shop',
       secret,
       listen: { host: 'lan', port: 7_400 },
+      acceptRisks: ['temporary-storage'],
     }
     const place = { host, namespace: lan.namespaceOf(host), address: lan.addressOf(host) }
     return new Device({

@@ -139,7 +139,7 @@ class WorkerHost implements PeerHost {
     this.#checkRotation = rotationRule(cluster, secret)
     const origin = performanceOrigin()
     this.clock = clockFrom(origin)
-    this.#warn = runtimeWarner(cluster, logger)
+    this.#warn = runtimeWarner(logger)
     this.#receiver = new Receiver({
       notify: (notice) => this.#deliver(notice),
       holding: () => this.#holding.read(),

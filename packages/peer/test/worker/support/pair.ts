@@ -11,6 +11,7 @@ import { lanTiming, type Ports, seededRandom, suspensionMs } from '@quorate/kern
 import type { KeyValue } from '@quorate/replicated-state'
 import type { HostNotice, PeerHost } from '../../../src/contract/peer-host.ts'
 import { Peer } from '../../../src/peer.ts'
+import { stderrLogger } from '../../../src/reporting/stderr-logger.ts'
 import { Receiver } from '../../../src/worker/main/receiver.ts'
 import type { SnapshotPart, Update } from '../../../src/worker/messages.ts'
 import { type ReporterBounds, UpdateReporter } from '../../../src/worker/reporter.ts'
@@ -134,7 +135,7 @@ export class Pair {
       stop: () => {},
       close: () => Promise.resolve(),
     }
-    const settings = { cluster: 'x', timing: lanTiming }
+    const settings = { cluster: 'x', timing: lanTiming, logger: stderrLogger }
     return new Peer((notify) => {
       this.onDeliver = notify
       return Object.assign(hostFactory, own)

@@ -7,7 +7,7 @@ import { peerTables } from '../../peer/peer-cache.ts'
 import type { Counted } from '../catch-up.ts'
 import type { HistoryEntry } from '../history.ts'
 
-/** Without a logger, a shorter delay causes no process warning: fast schedules have many. */
+/** In a test cluster without a logger, a shorter delay causes no warning: fast schedules have many. */
 const minWarnedMs = 1_000
 
 const warnedOf = peerTables<true>('schedule-warnings')

@@ -1,0 +1,43 @@
+/** Reads the processes that have started this one. See proc_pid_status(5). */
+import { readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+
+export interface ProcessEntry {
+  readonly pid: number
+  /** The texts of `/proc/PID/status` and `/proc/PID/cmdline`. */
+  readonly status: string
+  readonly cmdline: string
+}
+
+const maxAncestors = 16
+
+/** This process, its parent, and so on. The list ends early where `/proc` is missing or hidden. */
+export function readLineage(): ProcessEntry[] {
+  const lineage: ProcessEntry[] = []
+  try {
+    for (let pid = process.pid; pid !== 0 && lineage.length <= maxAncestors; ) {
+      const folder = `/proc/${lineage.length === 0 ? 'self' : pid}`
+      const status = readFileSync(`${folder}/status`, 'utf8')
+      lineage.push({ pid, status, cmdline: readFileSync(`${folder}/cmdline`, 'utf8') })
+      pid = Number(fieldOf(status, 'PPid') ?? 0)
+    }
+  } catch {
+    // An unknown ancestor proves nothing.
+  }
+  return lineage
+}
+
+/** The name in `status` would be that of the script which a shell runs. npm replaces all its words. */
+export function commandOf({ cmdline }: ProcessEntry): { name: string; words: string[] } {
+  const [program = '', ...words] = cmdline.split('\0').filter((word) => word !== '')
+  return { name: program.startsWith('npm ') ? 'npm' : basename(program), words }
+}
+
+export function isShell(name: string): boolean {
+  return /^(ba|da|a|z)?sh$/.test(name)
+}
+
+/** Of a field with a value for each namespace, returns the innermost. */
+export function fieldOf(status: string, name: string): string | undefined {
+  return new RegExp(`^${name}:.*?(\\w+)$`, 'm').exec(status)?.[1]
+}

@@ -1,0 +1,47 @@
+/** Tells the main program of a container or a systemd service from a program that a person has started. */
+import { basename } from 'node:path'
+import { commandOf, fieldOf, isShell, type ProcessEntry } from './ancestors.ts'
+import type { Environment } from './variables.ts'
+
+const initPrograms = /^(tini(-static)?|(docker|dumb|podman)-init|catatonit)$/
+
+/** `lineage` starts with this process. The result names what has started it. */
+export function supervisorOf(lineage: readonly ProcessEntry[], env: Environment) {
+  const end = lineage.findIndex((one, i) => i > 0 && !isLauncher(one))
+  const own = end < 0 ? lineage : lineage.slice(0, end)
+  if (isContainer(own)) return 'a container'
+  return isService(own, lineage[end], env) ? 'a systemd service' : undefined
+}
+
+/** Whether the process only runs a command that it was given. */
+function isLauncher(ancestor: ProcessEntry): boolean {
+  const { name, words } = commandOf(ancestor)
+  if (name === 'node') return /^(pnpm|yarn)\b/.test(basename(words[0] ?? ''))
+  if (!isShell(name)) return /^(npm|pnpm)$/.test(name) || initPrograms.test(name)
+  // Without a command or a script, a shell reads what a person types.
+  const command = words.findIndex((word) => !word.startsWith('-'))
+  return command >= 0 && !words.slice(0, command).some((flag) => /^-\w*[is]/.test(flag))
+}
+
+/** `docker exec` starts a process without a parent, and in a new session, which its orphans keep. */
+function isContainer(own: readonly ProcessEntry[]): boolean {
+  const [first, second = first] = own.toReversed()
+  if (first?.pid !== 1 || second === undefined) return false
+  const sessionOf = ({ status }: ProcessEntry) => fieldOf(status, 'NSsid')
+  // dumb-init gives its child a session of its own.
+  const leadsSession =
+    commandOf(first).name === 'dumb-init' && sessionOf(second) === `${second.pid}`
+  return leadsSession || sessionOf(first) === sessionOf(second)
+}
+
+/** A desktop's terminal is a service too, and passes its variables on. See systemd.exec(5). */
+function isService(
+  own: readonly ProcessEntry[],
+  parent: ProcessEntry | undefined,
+  { INVOCATION_ID, SYSTEMD_EXEC_PID }: Environment,
+): boolean {
+  if (SYSTEMD_EXEC_PID) return own.some(({ pid }) => pid === Number(SYSTEMD_EXEC_PID))
+  // Before version 248, systemd sets only this.
+  if (!INVOCATION_ID || parent === undefined) return false
+  return parent.pid === 1 || commandOf(parent).name === 'systemd'
+}

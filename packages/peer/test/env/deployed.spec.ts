@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict'
+import { whyDeployed } from '../../src/env/deployed.ts'
+
+/** Each line is a command, the oldest first. A leading `+` starts a new session. */
+function lineageOf(commands, firstPid = 1) {
+  let session = firstPid
+  const entries = commands.map((command, i) => {
+    if (command.startsWith('+')) session = firstPid + i
+    const line = command.replace(/^\+/, '')
+    const cmdline = line.startsWith('npm ') ? `${line}\0\0\0` : `${line.replaceAll(' ', '\0')}\0`
+    return { pid: firstPid + i, status: `NSsid:\t4711\t${session}\n`, cmdline }
+  })
+  return () => entries.toReversed()
+}
+
+const node = 'node main.js'
+const laptop = ['/sbin/init', '+sshd', '+-bash', node]
+const why = (env, commands = laptop, firstPid) =>
+  whyDeployed(undefined, env, lineageOf(commands, firstPid))
+
+describe('a peer is deployed', () => {
+  it('beyond loopback, whatever NODE_ENV says', () => {
+    for (const host of ['10.0.0.1', '0.0.0.0', '::', 'lan']) {
+      assert.equal(whyDeployed(host, { NODE_ENV: 'test', CI: '1' }), `it listens on ${host}`)
+    }
+    for (const host of ['127.0.0.1', '127.0.1.1', 'localhost', '::1']) {
+      assert.equal(whyDeployed(host, {}, lineageOf(laptop)), undefined)
+    }
+  })
+
+  it('with any NODE_ENV but development and test, also in CI', () => {
+    for (const NODE_ENV of ['production', 'staging', 'production\r']) {
+      assert.match(why({ NODE_ENV, CI: 'true' }), /^NODE_ENV is "\w+"$/)
+    }
+    const signs = { KUBERNETES_SERVICE_HOST: '10.96.0.1', QUORATE_SECRET: 'x' }
+    for (const NODE_ENV of ['development', 'test', 'test ']) {
+      assert.equal(why({ ...signs, NODE_ENV }, [node]), undefined)
+    }
+    assert.equal(why({ NODE_ENV: '' }), undefined)
+  })
+
+  it('on each platform, except in CI', () => {
+    const names = ['KUBERNETES_SERVICE_HOST', 'ECS_CONTAINER_METADATA_URI_V4', 'FLY_MACHINE_ID']
+    for (const name of [...names, 'K_SERVICE', 'DYNO', 'NOMAD_ALLOC_ID', 'pm_id']) {
+      for (const CI of [undefined, '', 'false']) assert.match(why({ [name]: '0', CI }), /^it runs /)
+      assert.equal(why({ [name]: '0', CI: 'true' }), undefined)
+      assert.equal(why({ [name]: '' }), undefined)
+    }
+  })
+
+  it('if a variable names a secret, a list or a host beyond loopback, also in CI', () => {
+    const lists = ['SEEDS=a:1', 'DNS=a', 'PEERS_FILE=a', 'KUBERNETES=a']
+    const hosts = [
+      'LISTEN=lan',
+      'LISTEN=0.0.0.0:7400',
+      'LISTEN=[::]:7400',
+      'LISTEN=fd00::1',
+      'ADVERTISE=a:1',
+    ]
+    const envOf = (line) => ({ CI: 'true', [`QUORATE_${line.split('=')[0]}`]: line.split('=')[1] })
+    for (const line of ['SECRET=a', 'SECRET_FILE=a', 'SECOND_SECRET=a', ...lists, ...hosts]) {
+      assert.match(why(envOf(line)), /^QUORATE_\w+ is set$/, line)
+    }
+    const local = [
+      'LISTEN=127.0.0.1:7400',
+      'LISTEN=:7400',
+      'LISTEN=[::1]:1',
+      'LISTEN=::1',
+      'LISTEN=localhost',
+    ]
+    for (const line of [...local, 'SECRET=', 'CLUSTER=a', 'DATA=a']) {
+      assert.equal(why(envOf(line)), undefined, line)
+    }
+  })
+
+  for (const commands of [
+    [node],
+    ['/sbin/tini -- node', node],
+    ['dumb-init node', `+${node}`],
+    ['/bin/sh -c node', node],
+    ['bash /entry.sh', node],
+    ['/sbin/docker-init -- npm', 'npm start', 'sh -c node', node],
+    ['node /opt/yarn/bin/yarn.js start', '/bin/sh -c node', node],
+  ]) {
+    it(`as a container's main program: ${commands.join(' > ')}`, () => {
+      assert.equal(why({}, commands), 'it is the main program of a container')
+      assert.equal(why({ CI: 'true' }, commands), undefined)
+    })
+  }
+
+  for (const [what, commands, firstPid] of [
+    ['in an interactive shell', ['bash', node]],
+    ['in a login shell behind an init program', ['tini -- bash', 'bash -l', 'npm start', node]],
+    ['in a shell that reads its input', ['sh -s one', node]],
+    ['under docker exec', [node], 40],
+    ['under docker exec with a shell', ['sh -c node', node], 40],
+    ['as an orphan of docker exec', ['sh -c sleep', `+${node}`]],
+    ['under a test runner', ['npm test', 'sh -c mocha', 'node mocha.js', node]],
+    ['as an orphan on a laptop', ['/sbin/init', `+${node}`]],
+    ['without /proc', []],
+  ]) {
+    it(`not ${what}`, () => assert.equal(why({}, commands, firstPid), undefined))
+  }
+
+  it('as the main program of a systemd service, but not in a terminal that is one', () => {
+    const service = 'it is the main program of a systemd service'
+    for (const env of [{ INVOCATION_ID: 'a', SYSTEMD_EXEC_PID: '2' }, { INVOCATION_ID: 'a' }]) {
+      assert.equal(why(env, ['/sbin/init', `+${node}`]), service)
+      assert.equal(why(env, ['/sbin/init', '+npm start', 'sh -c node', node]), service)
+      assert.equal(why(env, ['/sbin/init', '+gnome-terminal-server', '+bash', node]), undefined)
+    }
+  })
+})
