@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
+import { randomUUID } from 'node:crypto'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { runInNewContext } from 'node:vm'
@@ -92,9 +93,13 @@ describe('pm2 in cluster mode', function () {
     const logs = { error_file: join(pm2.home, 'errors'), merge_logs: true }
     const variables = {
       ...env,
+      QUORATE_SECRET_FILE: join(pm2.home, env.QUORATE_SECRET_FILE),
+      // pm2 alone makes the replicas count as deployed.
+      NODE_ENV: '',
       PORT: '0',
       SERVICE: resolve(imageProgram()),
     }
+    writeFileSync(variables.QUORATE_SECRET_FILE, randomUUID())
     await start({ ...settings, ...logs, script: program }, variables)
     await until('all are ready', () => factsOf('ready').length === 3, 40_000)
     await pm2.run(['reload', 'app'], { PM2_CONCURRENT_ACTIONS: '1' })

@@ -7,7 +7,7 @@
  * ```ts
  * import { createPeer } from 'quorate'
  *
- * await using peer = await createPeer({ cluster: 'orders', bootstrap: 'auto' })
+ * await using peer = await createPeer({ cluster: 'orders', runAs: 'replica' })
  * await peer.ready()
  * await peer.state.set('/workers/a', new Uint8Array([1]), { ephemeral: true })
  * ```

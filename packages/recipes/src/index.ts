@@ -10,7 +10,7 @@
  * import { createPeer } from 'quorate'
  * import { lock } from 'quorate/recipes'
  *
- * await using peer = await createPeer({ cluster: 'orders', bootstrap: 'auto' })
+ * await using peer = await createPeer({ cluster: 'orders', runAs: 'replica' })
  * await peer.ready()
  * await using held = await lock(peer, 'nightly-report').acquire()
  * console.log(held.isHeld, held.fencingToken)

@@ -109,7 +109,7 @@ export class ExampleRunner {
   /** The programs share a compile cache, because loading the sources takes most of their time. */
   #environment(): NodeJS.ProcessEnv {
     const cache = resolve(this.#folderIn('test'), 'compiled')
-    return { NODE_COMPILE_CACHE: cache, ...process.env, FORCE_COLOR: '0' }
+    return { NODE_COMPILE_CACHE: cache, ...process.env, NODE_ENV: '', FORCE_COLOR: '0' }
   }
 
   /** Starts the program unless it was started before, and resolves with what it printed. */
