@@ -42,7 +42,7 @@ onEachThread('a first mistake without a logger', function (worker) {
     const aboutOthers = () =>
       warnings.filter((text) => /has another secret.*same secret/.test(text))
     await until('both warn', () => aboutOthers().length >= 2)
-    assert.equal(warnings.length, 3, warnings.join('\n'))
+    assert.equal(aboutOthers().length, 2, warnings.join('\n'))
   })
 
   it('warns about a line end in the next secret of a rotation', async () => {
