@@ -142,7 +142,7 @@ export class CommandContext {
       this.start({ ...options, voter: false, metadata: commandMetadata, logger }, signal),
     )
     this.#observer = peer
-    if (defersLog) internalsOf(peer)?.observer?.deferLog(true)
+    if (defersLog) internalsOf(peer)?.observer.deferLog(true)
     const requireFound = () => {
       const isFound = membersOf(peer).some((one) => isPresent(one) && one.role !== 'observer')
       if (!isFound) throw noClusterFailure(peer, flags, problems.values())

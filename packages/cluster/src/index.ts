@@ -27,7 +27,6 @@ export type {
   RejoinCause,
 } from './contract/cluster.ts'
 export type { DeliveryFailure, MessageBatch, MessagesNotice } from './contract/messages.ts'
-/** @internal */
 export { type MessageMark, messageBits, releaseBytes } from './contract/messages.ts'
 export { QuorumWatch, type QuorumWatchOptions } from './health/quorum-watch.ts'
 /** @internal */
@@ -38,6 +37,8 @@ export { type LifelineStatus, lifelineCoverage, lifelineReasons } from './lifeli
 /** @internal */
 export { leaseMsAt } from './load/election-timeout.ts'
 export { crashMarginOf } from './readiness/failure-tolerance.ts'
+/** @internal */
+export { release } from './reports/release.ts'
 export type { SettingsView } from './settings/current-settings.ts'
 export {
   firstEpochOf,

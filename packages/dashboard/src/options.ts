@@ -1,7 +1,7 @@
 /** The dashboard's options and their validation. */
 
 import type { Member, Peer } from '@quorate/peer'
-import { requireFields, requireRule } from '@quorate/peer/internal'
+import { checkPeer, requireFields, requireRule } from '@quorate/peer/internal'
 
 export interface DashboardOptions {
   /**
@@ -39,7 +39,7 @@ export interface PeerAction {
 export const dashboardFields = ['token', 'readOnly', 'allowedHosts', 'actions', 'peerActions']
 
 export function checkDashboard(peer: Peer, options: DashboardOptions): void {
-  requireRule('peer', peer, typeof peer?.inspect === 'function', 'what createPeer resolves with')
+  checkPeer(peer)
   requireFields(undefined, options, dashboardFields)
   const { token, readOnly = false, allowedHosts = [], actions = [], peerActions = [] } = options
   // The token travels in a header, which cannot carry other characters.

@@ -2,10 +2,10 @@
 
 import type { Peer } from '@quorate/peer'
 import {
+  checkPeer,
   detached,
   internalsOf,
   type PeerInternals,
-  requireRule,
   type ServerOptions,
 } from '@quorate/peer/internal'
 import { loadZooKeeperOptions, type ZooKeeperOptions } from './options.ts'
@@ -28,12 +28,7 @@ export async function serveZooKeeper(
   peer: Peer,
   options: ZooKeeperOptions = {},
 ): Promise<ZooKeeperGateway> {
-  requireRule(
-    'peer',
-    typeof peer,
-    internalsOf(peer) !== undefined,
-    'the result of `await createPeer()`',
-  )
+  checkPeer(peer)
   return await openGateway(peer, await loadZooKeeperOptions(options))
 }
 

@@ -40,8 +40,8 @@ matchAcrossCopies(InvariantError, 'InvariantError', 'ERR_QUORATE_INVARIANT')
 
 /**
  * Gives an error class a name that a minifier cannot change, and makes `instanceof` true for the
- * same class of another copy of the package. A subclass of `QuorateError` passes its one `code`,
- * which also identifies the errors of 0.2.0. Further subclasses keep the ordinary check.
+ * same class of another copy of the package. A subclass of `QuorateError` passes its one `code`.
+ * Further subclasses keep the ordinary check.
  */
 export function matchAcrossCopies(
   errorClass: { readonly prototype: QuorateError },

@@ -8,9 +8,9 @@
  */
 
 import { type Peer, realTime } from '@quorate/peer'
-import { isSignalled, requireFields, requireRule } from '@quorate/peer/internal'
+import { checkPeer, isSignalled, requireFields, requireRule } from '@quorate/peer/internal'
 import { type HttpHandler, handlerOf } from './http.ts'
-import { checkPeer, isClosed } from './peer-argument.ts'
+import { isClosed } from './peer-argument.ts'
 
 export interface HealthOptions {
   /**

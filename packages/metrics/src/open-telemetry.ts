@@ -11,10 +11,9 @@ import {
   type Observable,
 } from '@opentelemetry/api'
 import type { Peer } from '@quorate/peer'
-import { processWide, requireFields, requireRule } from '@quorate/peer/internal'
+import { checkPeer, processWide, requireFields, requireRule } from '@quorate/peer/internal'
 import { type Labels, type Observed, observedMetrics, type Timed, timedMetrics } from './catalog.ts'
 import { type JobMetric, jobMetrics } from './jobs/catalog.ts'
-import { checkPeer } from './peer-argument.ts'
 import type { PeerMonitor, Sample } from './peer-monitor.ts'
 import { PeerSet } from './peer-set.ts'
 import type { Registration } from './registration.ts'

@@ -124,7 +124,7 @@ export class PeerMonitor {
       sessionExpirations: this.#sessionExpirations,
       lockWaiters: this.#lockWaiters,
       isZoneCritical: dependsOnZone(this.peer),
-      risks: internalsOf(this.peer)?.observer?.risks?.() ?? [],
+      risks: internalsOf(this.peer)?.observer.risks() ?? [],
       largestFolders: this.#largestFolders.latest,
     }
     return this.#snapshot

@@ -4,7 +4,7 @@
  */
 
 import type { Peer } from '@quorate/peer'
-import { processWide, requireFields, requireRule } from '@quorate/peer/internal'
+import { checkPeer, processWide, requireFields, requireRule } from '@quorate/peer/internal'
 import { Counter, Gauge, Histogram, type Metric, Registry } from 'prom-client'
 import {
   type Labels,
@@ -16,7 +16,6 @@ import {
 } from './catalog.ts'
 import { type HttpHandler, handlerOf } from './http.ts'
 import { type JobMetric, jobMetrics } from './jobs/catalog.ts'
-import { checkPeer } from './peer-argument.ts'
 import type { PeerMonitor } from './peer-monitor.ts'
 import { PeerSet } from './peer-set.ts'
 import type { Registration } from './registration.ts'

@@ -4,6 +4,7 @@
  */
 
 export type { CopyScope } from './admin/replica-access.ts'
+export { checkPeer } from './arguments/check-peer.ts'
 export { processWide } from './async/process-wide.ts'
 export type { ServerOptions, Subnet, TlsSettings } from './contract/gateway.ts'
 export type { HostFactory } from './contract/peer-host.ts'

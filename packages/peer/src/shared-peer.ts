@@ -1,5 +1,6 @@
 /** One peer for each cluster and process, however often the calling module is evaluated. */
 
+import { checkPeer } from './arguments/check-peer.ts'
 import { processWide } from './async/process-wide.ts'
 import { startPeer } from './create-peer.ts'
 import { withRunAs } from './env/run-as.ts'
@@ -39,6 +40,7 @@ async function findOrStart(options: PeerOptions): Promise<Peer> {
     const shared = byCluster.get(options?.cluster)
     if (shared === undefined) return await start(options)
     const peer = await shared.peer
+    checkPeer(peer)
     if (peer.state.session.status !== 'closed' || isSignalled(peer)) {
       reportChanges(shared, options)
       return peer

@@ -1,12 +1,13 @@
 /**
  * The only internals of the peer that the recipes may import. The separate package `@quorate/recipes`
- * bundles a copy of these helpers, and must accept a peer of an earlier release.
+ * bundles a copy of these helpers.
  *
  * A copy must work beside the original. `detached` needs one value for the whole process, and keeps it
  * in `processWide`, where every copy finds the same one.
  */
 /** @internal */
 export { syncFile } from '@quorate/runtime'
+export { checkPeer } from './arguments/check-peer.ts'
 export { checkedPath, checkOptions, noOptions } from './arguments/operation-arguments.ts'
 export { given, isWhole, requireBoolean, requireFields, requireRule } from './arguments/rules.ts'
 export { detached } from './async/async-context.ts'

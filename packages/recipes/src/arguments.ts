@@ -10,14 +10,11 @@ export type RecipeState = Pick<
 > & { readonly session: Pick<Session, 'id' | 'isHeld' | 'signal' | 'status'> }
 
 /** The part of a peer that a recipe uses. Every `Peer` satisfies it. */
-export type RecipePeer = Pick<Peer, 'id' | 'name'> &
-  Partial<Pick<Peer, 'jobs'>> & { readonly state: RecipeState }
-
-/** Checks that the argument is a peer. The usual mistake is a missing `await` on `createPeer`. */
-export function checkPeer(peer: unknown): void {
-  const isPeer = typeof peer === 'object' && peer !== null && 'state' in peer
-  requireRule('peer', peer, isPeer, 'what createPeer resolves with')
+export type RecipePeer = Pick<Peer, 'id' | 'name' | 'jobs' | 'quorum' | 'inspect'> & {
+  readonly state: RecipeState
 }
+
+export { checkPeer } from '@quorate/peer/stateless'
 
 export function requireWhole(option: string, value: number, min: number, max: number): void {
   requireRule(option, value, isWhole(value, min, max), `a whole number from ${min} to ${max}`)

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import * as recipes from '@quorate/recipes'
 import { checkOptions } from '../src/arguments.ts'
+import { jobs } from './support/jobs.ts'
 
 /** Exports that take no peer. */
 const others = [
@@ -31,7 +32,7 @@ describe('recipes without a peer', () => {
       ]) {
         const call = async () =>
           await Reflect.apply(recipe as () => unknown, undefined, [peer, '/a'])
-        const message = `peer must be what createPeer resolves with, got ${shown}`
+        const message = `peer must be what \`await createPeer()\` resolves with, got ${shown}`
         await assert.rejects(call(), { code: 'ERR_QUORATE_OPTION', message })
       }
     })
@@ -44,7 +45,7 @@ describe('options of recipes', () => {
   })
 
   it('say that a number was given as a string', () => {
-    const peer = { state: {} } as recipes.GossipPeer & recipes.KeyPeer
+    const peer = { state: {}, jobs } as recipes.GossipPeer & recipes.KeyPeer
     const options = { permits: '3' as unknown as number }
     assert.throws(() => recipes.semaphore(peer, 'a', options), /got "3" \(a string;/)
   })
@@ -66,7 +67,7 @@ describe('options of recipes', () => {
     assert.throws(() => checkOptions(wrong), unknown('timeout', advice))
     assert.throws(() => checkOptions(wrong, 'entry'), unknown('timeout', `entry, ${advice}`))
 
-    const peer = { state: {} } as recipes.GossipPeer & recipes.KeyPeer
+    const peer = { state: {}, jobs } as recipes.GossipPeer & recipes.KeyPeer
     const { services, semaphore, doubleBarrier, queue } = recipes
     const makers: [string, (options: never) => unknown][] = [
       ['view', (options) => services(peer, 'a', options)],

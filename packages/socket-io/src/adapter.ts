@@ -117,7 +117,7 @@ export function replicated(
       return (await own).concat(others)
     }
 
-    /** The rooms of all replicas. One of 0.7.0 answers with its sockets, which also have `rooms`. */
+    /** The rooms of all replicas. */
     async allRooms(): Promise<Set<string>> {
       const [error, others] = await this.#gather(['fetch', 'rooms'])
       if (error) throw error

@@ -1,13 +1,10 @@
 import { type Peer, QuorateError } from '@quorate/peer'
+import { checkPeer } from '@quorate/peer/stateless'
 
 /** An unknown option throws. Ignoring a `channelPrefix` would let two applications share events. */
 export function checkArguments(peer: Peer, options: object | undefined, known: string[]): void {
   const { key, onLoss }: { key?: string; onLoss?: unknown } = options ?? {}
-  requireRule(
-    'peer',
-    typeof peer?.messages?.send === 'function',
-    'the result of `await createPeer()`',
-  )
+  checkPeer(peer)
   requireRule('options', typeof options !== 'string', 'an object, such as { key }')
   requireRule('key', typeof (key ?? '') === 'string', 'a string')
   requireRule('onLoss', !onLoss || typeof onLoss === 'function', 'a function')

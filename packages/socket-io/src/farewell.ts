@@ -38,7 +38,7 @@ export async function sayFarewell(group: Group): Promise<void> {
   if (!channel.isIdle) await channel.flushed
   group.hasStopped = true
   server?.release()
-  // A replica of 0.7.0 confirms only what has left the queue.
+  // Events that were still queued are confirmed once they have left.
   const hasMore = group.marker.n > n || (hasEvents && !wasIdle)
   const last = hasMore ? await deliver(group, account, warnAt) : first
   if (last.hasPeerStopped || first.answers.size + last.answers.size > 0 || group.marker.n === 0)

@@ -7,7 +7,7 @@ import { emitWarning, type Peer, type RealTimer } from '@quorate/peer'
 import type { Account, Report } from './account.ts'
 import { Channel, defaultTopic } from './channel.ts'
 
-/** As in the Redis adapter. Its group has the topic and the field of 0.7.0. */
+/** As in the Redis adapter. */
 export const defaultKey = 'socket.io'
 const warnEveryMs = 10_000
 /** Markers follow an event or a replica's return for two minutes. An idle cluster sends none. */
@@ -29,7 +29,7 @@ export class Group {
   readonly field: string
   readonly channel: Channel
   readonly memberListeners = new Set<(id: string) => void>()
-  /** Names the sequence of events. A sender of 0.8.0 has a positive run. */
+  /** Names the sequence of events. It must be negative: the previous release expects no farewell from any other. */
   readonly run: number = -randomInt(1, 2 ** 40)
   /** The latest server, even if it has closed. */
   server: Server | undefined
@@ -108,7 +108,7 @@ export class Group {
     this.#startMarkers()
   }
 
-  /** No namespace has this name, so 0.7.0 ignores a marker. */
+  /** No namespace has this name, so a marker reaches none. */
   mark(): void {
     this.channel.sendIfEmpty({ nsp: '', ...this.marker })
   }

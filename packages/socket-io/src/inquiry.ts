@@ -46,8 +46,6 @@ export class Inquiry {
 
   answer({ sent, account, wantsAccount, at }: Question): Uint8Array {
     const isBehind = this.#losses.isBehind(sent)
-    // An emitter of 0.8.0 expects one byte, or none.
-    if (sent.run > 0) return new Uint8Array(isBehind ? 1 : 0)
     if (account !== undefined) {
       this.#losses.ledger.merge(account, false, at)
       this.#schedule()

@@ -59,9 +59,6 @@ const maxEntries = 1_024
 /** Another replica can date an event later by as much as it took to catch up. */
 const maxSkewMs = 120_000
 
-/** A sender of 0.8.0 has a positive run, and does not say when it ends. */
-const saysFarewell = (run: Run) => typeof run === 'string' || run < 0
-
 export class Ledger {
   readonly #group: Group
   readonly #entries = new Map<Run, Entry>()
@@ -311,7 +308,7 @@ function raise(entry: Entry, count: number, lastAt: number): void {
 }
 
 function doubt(entry: Entry): void {
-  if (entry.isFinal || !(saysFarewell(entry.run) || entry.isLate)) return
+  if (entry.isFinal) return
   entry.isDoubted = entry.isUnsure = true
   entry.checks = 0
 }

@@ -8,7 +8,7 @@ import { setBounded } from './bounded-map.ts'
 import type { Group } from './group.ts'
 import { Ledger } from './ledger.ts'
 
-/** `n` counts the earlier events of the sequence `run`, and `idleMs` is the latest one's age. 0.7.0 sends none. */
+/** `n` counts the earlier events of the sequence `run`, and `idleMs` is the latest one's age. */
 export type Numbered = {
   run?: number
   n?: number
@@ -22,8 +22,8 @@ export class Losses {
   readonly ledger: Ledger
   readonly #group: Group
   readonly #onLoss: (from: string) => Promise<void>
-  /** The members with a notice since their last number, each with its metadata field at that time. */
-  readonly #noticed = new Map<string, unknown>()
+  /** The members with a notice since their last number. */
+  readonly #noticed = new Map<string, true>()
 
   constructor(group: Group, onLoss: (from: string) => Promise<void>) {
     this.#group = group
@@ -58,16 +58,7 @@ export class Losses {
   }
 
   onNotice(from: string): void {
-    const { peer, field } = this.#group
-    setBounded(this.#noticed, from, peer.members.get(from)?.metadata[field], maxSenders)
-    this.onMember(from)
-  }
-
-  /** For a replica of 0.7.0, the notice is all there is. It counts once that replica proves to run. */
-  onMember(id: string): void {
-    const run = this.#group.runOf(id)
-    if (Number(run) > 0 && (this.#noticed.get(id) ?? run) === run && this.#noticed.delete(id))
-      this.#report('may have missed events of a replica of 0.7.0', id)
+    setBounded(this.#noticed, from, true, maxSenders)
   }
 
   #report(problem: string, from: string): void {

@@ -10,8 +10,6 @@ import { RollCall, roundMs } from './roll-call.ts'
 const maxRounds = 120_000 / roundMs
 /** How long a large burst or a stop waits for the first replica. Rounds do not pass in a stall. */
 const patientRounds = 7_500 / roundMs
-/** A replica of an earlier release names no others, which gossip then has this long to bring. */
-const gossipRounds = 2
 
 /** Resolves when the sender has met all live replicas, or has looked for them long enough. */
 export function meet(group: Group): Promise<void> {
@@ -23,16 +21,13 @@ export function meet(group: Group): Promise<void> {
 async function callRoll(group: Group, onMet: () => void): Promise<void> {
   const hooks = messageHooksOf(group.peer)
   const call = new RollCall(group, () => ({ sent: { ...group.marker, n: 0 } }))
-  const hasList = () => call.answers.values().some(({ live }) => live !== undefined)
-  let roundsSinceAnswer = 0
-  hooks?.keepFor(group.topic)
+  hooks.keepFor(group.topic)
   for (let round = 1; round <= maxRounds && !call.hasPeerStopped && !group.hasStopped; round++) {
     await call.round()
     if (round >= patientRounds) onMet()
     if (call.answers.size === 0) continue
-    if (!hasList() && ++roundsSinceAnswer <= gossipRounds) continue
     const members = [...call.unmet, ...call.away].filter((id) => id !== group.peer.id)
-    hooks?.keepFor(group.topic, members)
+    hooks.keepFor(group.topic, members)
     if (call.unmet.length === 0) onMet()
     if (call.isDone) return
   }

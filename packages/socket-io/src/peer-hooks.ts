@@ -10,8 +10,7 @@ interface MessageHooks {
   readonly keepFor: (topic: string, members?: readonly string[]) => void
 }
 
-/** A shared peer can be of an earlier release, which has none. */
-export function messageHooksOf({ messages }: Peer): MessageHooks | undefined {
+export function messageHooksOf({ messages }: Peer): MessageHooks {
   return Reflect.get(messages, Symbol.for('quorate.messageHooks'))
 }
 

@@ -39,7 +39,7 @@ export class Replicas {
   readonly #inquiry: Inquiry
   readonly #handler: MessageHandler
   readonly #namespaces = new Map<string, Receiver>()
-  /** Tells this server from others with the same peer id. It is a positive number in 0.7.0, and a negative one in 0.8.0. */
+  /** Tells this server from others with the same peer id. */
   readonly #run = `r${randomBytes(6).toString('base64url').slice(2)}`
   #isClosed = false
 
@@ -66,7 +66,7 @@ export class Replicas {
       },
     })
     this.#inquiry = new Inquiry(group, this.#losses, this.#account)
-    messageHooksOf(peer)?.signListeners.add(this.#inquiry.onSign)
+    messageHooksOf(peer).signListeners.add(this.#inquiry.onSign)
     const missesServer = () => this.#losses.ledger.missesServer
     group.onServer({ account: this.#account, missesServer, release: this.calls.release })
     group.memberListeners.add(this.#onMember)
@@ -112,7 +112,7 @@ export class Replicas {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#inquiry.stop()
-    messageHooksOf(this.peer)?.signListeners.delete(this.#inquiry.onSign)
+    messageHooksOf(this.peer).signListeners.delete(this.#inquiry.onSign)
     if (!this.group.isStopping) void handOver(this.group, this.#account)
   }
 
@@ -139,7 +139,6 @@ export class Replicas {
   }
 
   readonly #onMember = (id: string): void => {
-    this.#losses.onMember(id)
     this.#inquiry.onMember(id)
     const parts = this.channel.incoming.get(id)
     if (parts && !this.group.live(id)) {

@@ -8,7 +8,7 @@ import type { Account } from './account.ts'
 import { decode } from './codec.ts'
 import type { Group } from './group.ts'
 
-/** Every release takes a request with `sent` for a question about that marker. */
+/** A request with `sent` is a question about that marker. */
 export interface Question {
   readonly sent: Group['marker']
   readonly account?: Account | undefined
@@ -20,7 +20,7 @@ export interface Question {
 export interface Answer {
   /** Whether events before the marker are still to come. */
   readonly isBehind: boolean
-  /** The live replicas, and those that are taken for dead. Earlier releases name none. */
+  /** The live replicas, and those that are taken for dead. */
   readonly live?: readonly string[]
   readonly away?: readonly string[]
   readonly account?: Account | undefined
@@ -44,8 +44,6 @@ export async function ask(
       id,
       signal,
     )
-    // 0.8.0 answers with one byte if it is behind.
-    if (bytes.length <= 1) return { isBehind: bytes.length > 0 }
     return decode(Buffer.from(bytes)) as Answer
   } catch (error) {
     const { reason } = (error as QuorateError).data ?? {}

@@ -48,12 +48,10 @@ describe("the Socket.IO adapter's ledger", () => {
     assert.deepEqual(losses, [[], ['crashed']])
   })
 
-  it('assumes the worst of a sender that left too early, unless that is of 0.8.0', () => {
+  it('assumes the worst of a sender that left too early', () => {
     const { ledger, lost } = replica()
-    for (const [member, run] of Object.entries({ current: -2, earlier: 2 })) {
-      ledger.onArrived(member, run, 1, 0)
-      ledger.onLeftEarly(member)
-    }
+    ledger.onArrived('current', -2, 1, 0)
+    ledger.onLeftEarly('current')
     assert.deepEqual(lost(), ['current'])
   })
 

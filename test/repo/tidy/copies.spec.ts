@@ -25,7 +25,6 @@ const perCopy = {
   'packages/recipes/src/locks/permit-check.ts checksOfTries': 'a cache',
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
   'packages/recipes/src/queue/labels.ts lastNonce': 'each copy counts from its own random start',
-  'packages/recipes/src/queue/stale-ids.ts cursors': 'each copy sweeps for its own puts',
   'packages/recipes/src/rate-limiter/issuer.ts demands': 'each copy estimates its own calls',
   'packages/recipes/src/rate-limiter/keys.ts mismatches': 'each copy warns once',
   'packages/recipes/src/rate-limiter/keys.ts writers': 'each copy merges only its own keys',

@@ -200,7 +200,7 @@ export const importScopes: readonly ImportScope[] = [
   {
     name: 'socket-io',
     folder: 'packages/socket-io/src',
-    mayImport: ['@quorate/peer', 'socket.io-adapter', 'node:*'],
+    mayImport: ['@quorate/peer', '@quorate/peer/stateless', 'socket.io-adapter', 'node:*'],
   },
   // The facade has only the entry files.
   {

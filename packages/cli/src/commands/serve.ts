@@ -119,7 +119,7 @@ async function serve(context: CommandContext, flags: Flags): Promise<void> {
     if (!(error instanceof Interrupted)) throw error
   })
   if (peer === undefined) return
-  internalsOf(peer)?.observer?.markPlain?.()
+  internalsOf(peer)?.observer.markPlain()
   const { name, address } = peer
   // A server keeps running when the reader of its output has gone.
   const announce = (event: string, text: string, more = {}) =>

@@ -41,7 +41,7 @@ export async function join(
   start = performance.now(),
 ): Promise<boolean> {
   const { timeoutMs, signal, output, isImpatient = false, isEnough } = options
-  internalsOf(peer)?.observer?.deferLog(false)
+  internalsOf(peer)?.observer.deferLog(false)
   const meter = new CopyMeter(output)
   const isOver = (now: number) => {
     if (peer.state.session.isHeld || isEnough?.(undefined)) return true

@@ -91,7 +91,7 @@ export class LeaderWatch {
 
   async #ask(id: string): Promise<void> {
     this.#dueAt.set(id, Number.POSITIVE_INFINITY)
-    const outcome = await internalsOf(this.#peer)?.observer?.reportOf(id, requestMs)
+    const outcome = await internalsOf(this.#peer)?.observer.reportOf(id, requestMs)
     this.#dueAt.set(id, performance.now() + askAgainMs)
     if (outcome?.report === undefined) this.#answers.delete(id)
     else this.#answers.set(id, nextAnswer(this.#answers.get(id), outcome.report))

@@ -48,8 +48,8 @@ export async function examine(
   const { timing } = peer.inspect().settings
   const neededMs = Math.ceil(5 * timing.probeTimeoutMs)
   const timeoutMs = Math.min(maxTimeoutMs, Math.max(minTimeoutMs, neededMs))
-  const ask = internalsOf(peer)?.observer?.reports
-  assert(ask !== undefined, "the command's peer is of the command's release")
+  const ask = internalsOf(peer)?.observer.reports
+  assert(ask !== undefined, "the command's peer has internals")
   const all = await ask({ timeoutMs, probesLinks: true, hashIndex }, signal)
   const members = peer.members
     .list()

@@ -24,12 +24,12 @@ export function risksIn(reports: readonly PeerReport[]): SharedRisk[] {
 
 /** The risks of all peers. It asks them only while it is read, and no read waits for them. */
 export class ClusterRisks {
-  readonly #ask: ObserverAccess['reports']
+  readonly #ask: ObserverAccess['reports'] | undefined
   #reports: readonly PeerReport[] = []
   #askAt = 0
   #dialAt = 0
 
-  constructor(peer: Peer, ask = internalsOf(peer)?.observer?.reports) {
+  constructor(peer: Peer, ask = internalsOf(peer)?.observer.reports) {
     this.#ask = ask
   }
 

@@ -42,7 +42,7 @@ export class ZoneNames {
   /** By digest. It has only the zones of current members. */
   readonly #zones = new Map<number, { askedAt: number; asking: Promise<void>; name?: string }>()
 
-  constructor(peer: Peer, reportOf = internalsOf(peer)?.observer?.reportOf) {
+  constructor(peer: Peer, reportOf = internalsOf(peer)?.observer.reportOf) {
     this.#peer = peer
     this.#reportOf = reportOf
   }

@@ -8,7 +8,8 @@ import { checkedPath, copyOfKey, internalsOf } from '@quorate/peer/internal'
 import { epochOf, type KeyValue, type Replica, readSubtree } from '@quorate/replicated-state'
 import type { NamedPeer } from './outage.ts'
 
-export interface ReplicaView extends Pick<Peer, 'id' | 'name' | 'jobs' | 'members'> {
+export interface ReplicaView
+  extends Pick<Peer, 'id' | 'name' | 'jobs' | 'members' | 'quorum' | 'inspect'> {
   readonly state: Pick<State, 'local' | 'cursor' | 'sync' | keyof typeof refused> & {
     readonly session: Pick<State['session'], 'id' | 'isHeld' | 'signal' | 'status'>
   }
@@ -41,8 +42,7 @@ export interface StaleOptions {
 
 /** Pass `stale` while there is no quorum, or else a linearizable `copy` if the peer has no log. */
 export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): ReplicaView {
-  const { id, name, jobs, members } = peer
-  // A peer from an earlier release's copy of this package offers no access.
+  const { id, name, jobs, members, quorum } = peer
   const access = internalsOf(peer)?.replica
   const replica = () => copy ?? access?.own()
   // A leader ends the sessions of the dead, so with a quorum an unknown owner has only just joined.
@@ -77,7 +77,8 @@ export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): Re
     },
   }
   const isStale = stale !== undefined
-  return { id, name, jobs, members, state, isStale, subtree, ownerOf, isDead, isDeadName }
+  const identity = { id, name, jobs, members, quorum, inspect: () => peer.inspect() }
+  return { ...identity, state, isStale, subtree, ownerOf, isDead, isDeadName }
 }
 
 function refuse(): never {

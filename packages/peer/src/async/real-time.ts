@@ -10,8 +10,8 @@ export interface RealTimer {
 export interface RealTime {
   /** Like `Date.now()`. */
   readonly dateNow: () => number
-  /** Like `performance.now()`: the monotonic clock. Peers of 0.3.0 and earlier lack it. */
-  readonly performanceNow?: () => number
+  /** Like `performance.now()`: the monotonic clock. */
+  readonly performanceNow: () => number
   readonly setTimeout: (callback: () => void, ms: number) => RealTimer
   readonly clearTimeout: (timer: RealTimer | undefined) => void
 }
@@ -20,7 +20,7 @@ export interface RealTime {
  * The clocks and the timers that a peer runs on, for code built on a peer, such as the recipes.
  * The fake timers of a test framework do not affect them.
  */
-export const realTime: Required<RealTime> = {
+export const realTime: RealTime = {
   dateNow,
   performanceNow,
   setTimeout,

@@ -13,7 +13,6 @@ import { scoped } from '../async/async-context.ts'
 import { processWide } from '../async/process-wide.ts'
 import type { JobCall } from './jobs.ts'
 
-/** A copy of release 0.3.0 may share it, and calls only `run` and `getStore`. */
 class JobStorage extends AsyncLocalStorage<readonly JobCall[]> {
   readonly #calls = new Set<JobCall>()
 
@@ -25,7 +24,6 @@ class JobStorage extends AsyncLocalStorage<readonly JobCall[]> {
 
   /** The last of `calls` is the one that begins. */
   override run<Result>(calls: readonly JobCall[], fn: () => Result): Result {
-    this.#forgetEnded()
     const call = calls.at(-1)
     if (call !== undefined) this.#calls.add(call)
     return super.run(calls, fn)
@@ -33,22 +31,11 @@ class JobStorage extends AsyncLocalStorage<readonly JobCall[]> {
 
   end(call: JobCall): void {
     this.#calls.delete(call)
-    this.#forgetEnded()
     if (this.#calls.size === 0) this.disable()
-  }
-
-  /** A copy of 0.3.0 does not call `end`. Stops at a running call, to take constant time on average. */
-  #forgetEnded(): void {
-    for (const call of this.#calls) {
-      if (call.isRunning) return
-      this.#calls.delete(call)
-    }
   }
 }
 
-/** If a copy of 0.3.0 was loaded first, this is a plain storage, which stays enabled. */
-const storage: AsyncLocalStorage<readonly JobCall[]> & Partial<Pick<JobStorage, 'end'>> =
-  processWide('jobCalls', () => new JobStorage())
+const storage = processWide('jobCalls', () => new JobStorage())
 
 export function enclosingCalls(): readonly JobCall[] {
   // A timer that a job left behind keeps the store after the job has ended.
@@ -64,6 +51,6 @@ export async function callJob<Result>(
     return await scoped(() => storage.run([...enclosingCalls(), call], fn))
   } finally {
     call.isRunning = false
-    storage.end?.(call)
+    storage.end(call)
   }
 }

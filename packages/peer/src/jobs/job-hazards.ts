@@ -1,8 +1,7 @@
 /**
  * What a queue's worker needs to know about crashes and stalls.
  *
- * `peer.jobs` has it under `jobHazardsKey`, which is not public. The recipes and the peer may be of
- * different releases, so choose a new key when a member changes.
+ * `peer.jobs` has it under `jobHazardsKey`, which is not public.
  */
 
 export const jobHazardsKey: unique symbol = Symbol.for('quorate.jobHazards')
@@ -10,12 +9,12 @@ export const jobHazardsKey: unique symbol = Symbol.for('quorate.jobHazards')
 export interface JobHazards {
   /**
    * Says whether the data would survive if a job crashed its process now. `ignoresDisks` asks the same
-   * of the quorum; a peer of an earlier release does not read it.
+   * of the quorum.
    */
   readonly crashMargin: (options?: { readonly ignoresDisks: boolean }) => CrashMargin
   /** Starts to watch the calling thread, so that a job can tell its own stall from an outage. */
   readonly watchStalls: () => StallWatch
-  /** Notes a job or a worker until the result is called, for the check of SIGTERM. Absent before 0.10.0. */
+  /** Notes a job or a worker until the result is called, for the check of SIGTERM. */
   readonly noteJob?: () => (() => void) | undefined
 }
 

@@ -1,4 +1,6 @@
 /** Counts the jobs of one peer, and ends them in a drain. */
+import { release } from '@quorate/cluster'
+import { releaseKey } from '../arguments/check-peer.ts'
 import type { RealTime, RealTimer } from '../async/real-time.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { Logger } from '../reporting/logger.ts'
@@ -61,6 +63,7 @@ export class RunningJobs implements Jobs {
     warn: (text: string) => void,
     { isShared = false, hazards, announce }: JobsOptions = {},
   ) {
+    Object.defineProperty(this, releaseKey, { value: release })
     Object.defineProperty(this, jobHazardsKey, { value: hazards, configurable: true })
     Object.defineProperty(this, closingKey, { value: this.#closing.signal, configurable: true })
     Object.defineProperty(this, beforeStopKey, { value: new Set(), configurable: true })

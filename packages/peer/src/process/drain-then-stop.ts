@@ -1,7 +1,4 @@
-/**
- * What `stopOnSignal` does to one peer. The signal listener may belong to an earlier release, which
- * knows only `stop()`, so the drain happens here and not in the listener.
- */
+/** What `stopOnSignal` does to one peer. */
 import { QuorateError } from '@quorate/kernel'
 import { processWide } from '../async/process-wide.ts'
 import { realTime } from '../async/real-time.ts'

@@ -50,7 +50,6 @@ export interface SignalStop {
 }
 
 interface Stoppable {
-  /** The listener of a release before 0.8.0 does not pass the signal. */
   readonly stop: (signal?: Signal) => Promise<void>
   readonly warn?: (text: string) => void
 }

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict'
 import { AsyncLocalStorage, executionAsyncId } from 'node:async_hooks'
 import { setImmediate } from 'node:timers/promises'
 import { detached } from '../../src/async/async-context.ts'
-import { processWide } from '../../src/async/process-wide.ts'
 import { callJob, enclosingCalls } from '../../src/jobs/job-calls.ts'
 
 /** The code after an `await` gets a new async id only while the hooks are on. */
@@ -44,12 +43,6 @@ const seen = await callJob(() => {
 }, ['next'])
 assert.equal(seen, '', 'work that an ended job left behind')
 
-// This is how a copy of 0.3.0 runs a job.
-const oldCall = { holds: ['old'], isRunning: true }
-const shared = processWide<AsyncLocalStorage<unknown>>('jobCalls', assert.fail)
-const oldJob = shared.run([oldCall], () => callJob(held).then(held))
-assert.equal(await oldJob, 'old', 'a job of an earlier release')
-oldCall.isRunning = false
 await callJob(held)
 assert.equal(await areHooksOn(), false, 'after all jobs')
 

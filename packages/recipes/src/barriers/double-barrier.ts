@@ -23,7 +23,7 @@ import { Held } from '../ephemeral/held.ts'
 import { removeIfMade } from '../ephemeral/take-ticket.ts'
 import { Ticket } from '../ephemeral/ticket.ts'
 import { countError, sessionLapsedError } from '../errors.ts'
-import { childNames } from '../keys/child-names.ts'
+import { countNames } from '../keys/child-names.ts'
 import { encodeJson, recordIn } from '../keys/json.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { recipePath } from '../names/recipe-keys.ts'
@@ -177,7 +177,7 @@ class BarrierRounds {
     const attempt = randomUUID()
     const entry = encodeEntry(this.#peer, attempt, null)
     // Only the participant that may open the round needs to read and check the others.
-    const mayOpen = childNames(state.local, path, { limit: 0 }).count + 1 >= this.#count
+    const mayOpen = countNames(state.local, path) + 1 >= this.#count
     const others = mayOpen ? entriesIn(state.local, path) : []
     const { id: session } = state.session
     const transaction = state.transaction()

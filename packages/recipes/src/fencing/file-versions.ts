@@ -54,9 +54,7 @@ export async function readVersions<T>(
     const generation = await readGeneration(path)
     const tokens = await listTokens(path)
     const latest = await loadLatest(path, tokens, load)
-    // Writers of 0.1.0 keep no generation. A second listing notices one of their writes.
-    const isSameList = String(await listTokens(path)) === String(tokens)
-    if (isSameList && (await readGeneration(path)) === generation) return { tokens, latest }
+    if ((await readGeneration(path)) === generation) return { tokens, latest }
   }
 }
 

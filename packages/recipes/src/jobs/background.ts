@@ -6,7 +6,6 @@ import { stoppedError } from '../errors.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { checkRun } from '../locks/run.ts'
 import { endOfPeer } from '../peer/end-of-peer.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { warn } from '../warning.ts'
@@ -39,7 +38,7 @@ export function runInBackground<Result>(job: BackgroundJob<Result>): Promise<Res
 async function runAsJob<Result>(job: BackgroundJob<Result>): Promise<Result> {
   const { peer, title, fn, options, work } = job
   checkRun(fn, options)
-  const jobs = jobsOf(peer)
+  const { jobs } = peer
   const ending = eitherSignal(options.signal, jobs.draining)
   const registration = registerJob(peer, title, ending.signal)
   const { signal, release } = eitherSignal(registration.replaced, ending.signal)
@@ -73,7 +72,7 @@ async function untilReplaced(
   earlier: Promise<unknown>,
   signal: AbortSignal,
 ): Promise<void> {
-  const { time } = jobsOf(peer)
+  const { time } = peer.jobs
   const text = `${title} still waits for the function that it replaces; make that function end when its signal aborts`
   const timer = time.setTimeout(() => warn(peer, text), slowReplacementMs).unref()
   await unlessAborted(earlier, signal).finally(() => time.clearTimeout(timer))

@@ -5,7 +5,7 @@
 import { QuorateError } from '@quorate/peer'
 import type { RecipePeer } from '../arguments.ts'
 import { dueClockOf } from '../peer/due-clock.ts'
-import { hazardsOf, jobsOf } from '../peer/jobs.ts'
+import { hazardsOf } from '../peer/jobs.ts'
 import { peerTables } from '../peer/peer-cache.ts'
 
 export interface JobRegistration {
@@ -37,7 +37,7 @@ export function registerJob(
   title: string,
   stopping: AbortSignal,
 ): JobRegistration {
-  const jobs = jobsOf(peer)
+  const { jobs } = peer
   const table = holdersOf(peer.state)
   const holders = table.get(title) ?? new Set()
   // A job that another job starts ends with that job, and each shard may start one of the same name.

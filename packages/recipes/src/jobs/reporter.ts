@@ -1,6 +1,5 @@
 /** Reports what the jobs of one recipe did, to the logger and to the metrics. */
 import type { RecipePeer } from '../arguments.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import { warn } from '../warning.ts'
 import { backoffAfter } from './backoff.ts'
 import { type JobEvent, publishJob } from './events.ts'
@@ -27,7 +26,7 @@ export class JobReporter<Kind extends JobKind = JobKind> {
     peer: RecipePeer,
     kind: Kind,
     name: string,
-    now: () => number = () => jobsOf(peer).time.dateNow(),
+    now: () => number = () => peer.jobs.time.dateNow(),
   ) {
     this.#peer = peer
     this.#kind = kind

@@ -5,7 +5,6 @@
  */
 import type { RecipePeer } from '../arguments.ts'
 import type { Ticket } from '../ephemeral/ticket.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import type { KeyState } from '../peer/key-peer.ts'
 import { decodeTag, encodeTag } from './contenders.ts'
 
@@ -19,7 +18,7 @@ export function recordGrant(
   hold: { readonly isHeld: boolean },
   askedAt: number,
 ): void {
-  const { time } = jobsOf(peer)
+  const { time } = peer.jobs
   const grantedAt = time.dateNow()
   if (grantedAt - askedAt < minWaitMs) return
   const record = () => {

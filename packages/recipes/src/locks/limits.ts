@@ -1,8 +1,7 @@
 /** The time limits of a call to a lock: `waitMs` for the wait, and `timeoutMs` for the work. */
-import { type AbortOptions, type Peer, QuorateError } from '@quorate/peer'
+import { type AbortOptions, QuorateError } from '@quorate/peer'
 import { maxTimerMs } from '@quorate/peer/stateless'
 import { checkOptions, type RecipePeer, requireWhole } from '../arguments.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import { type EitherSignal, eitherSignal } from '../waiting/either-signal.ts'
 import type { QueueEntry } from './queue-entry.ts'
 
@@ -56,7 +55,7 @@ export function limitWait(
   options: Limits,
   waitMs: number,
 ): EitherSignal & { readonly stopTimer: () => void } {
-  const { time } = jobsOf(resource.peer)
+  const { time } = resource.peer.jobs
   const limit = new AbortController()
   const timer = time.setTimeout(() => limit.abort(waitTimeoutError(resource, waitMs)), waitMs)
   const either = eitherSignal(options.signal, limit.signal)
@@ -90,11 +89,10 @@ export function waitError(
 }
 
 function obstacleTo({ peer, holders }: Resource): string {
-  if (peer.state.session.status === 'closed' || jobsOf(peer).drainDeadline.aborted)
+  if (peer.state.session.status === 'closed' || peer.jobs.drainDeadline.aborted)
     return 'this peer is stopping; use another replica'
-  // An application's wrapper of a peer may lack it.
-  const { quorum } = peer as Partial<Pick<Peer, 'quorum'>>
-  if (quorum?.isAvailable === false) {
+  const { quorum } = peer
+  if (!quorum.isAvailable) {
     const missing = quorum.missing.map(({ name }) => JSON.stringify(name)).join(', ')
     return `there is no quorum${missing && ` (missing voters: ${missing})`}; run quorate status`
   }

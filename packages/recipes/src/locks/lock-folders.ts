@@ -6,7 +6,7 @@ import type { Folders } from './wait-queue.ts'
 
 /**
  * All callers of a long name meet at its short path, whatever the limit is or becomes. If the
- * name's own path fits the limit they take that too, because version 0.1.0 takes only that.
+ * name's own path fits the limit they take that too, from which the tools read the whole name.
  */
 export function lockFolders(state: RecipeState, names: readonly string[]): Folders {
   const paths = [...new Set(names)].map((name) => ({

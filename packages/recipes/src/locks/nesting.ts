@@ -1,6 +1,5 @@
 /** Notices a function that waits for a resource which it holds itself. */
 import { QuorateError, type RealTimer } from '@quorate/peer'
-import { jobsOf } from '../peer/jobs.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { warn } from '../warning.ts'
 import { type Resource, waitError } from './limits.ts'
@@ -35,7 +34,7 @@ export function limitIfNested<Result>(
   { signal, mayEnd, start }: Wait<Result>,
 ): Promise<Result> {
   const { peer, labels } = resource
-  const { enclosing, time } = jobsOf(peer)
+  const { enclosing, time } = peer.jobs
   const calls = enclosing()
   if (calls.length === 0) return start(signal)
   const wanted = holdsOf(resource)

@@ -3,7 +3,6 @@
  * contender once: the log numbers the keys, so a new one always follows those already read.
  */
 import type { RecipeState } from '../arguments.ts'
-import { childNames } from '../keys/child-names.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { contenderOf, decodeTag } from './contenders.ts'
 
@@ -61,7 +60,7 @@ export class PermitCheck {
   otherBefore(name: string): number | undefined {
     if (name > this.#readUpTo) {
       const range = { after: this.#readUpTo, before: name }
-      for (const each of childNames(this.#local, this.#folder, range).names) this.#read(each)
+      for (const each of this.#local.children(this.#folder, range).names) this.#read(each)
       this.#readUpTo = name
     }
     for (const [path, permits] of this.#others) {

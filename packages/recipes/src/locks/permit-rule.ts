@@ -1,7 +1,8 @@
 /** The rule of a semaphore's wait queue. It also refuses users that disagree on the permits. */
+
 import type { RecipeState } from '../arguments.ts'
 import { permitsError } from '../errors.ts'
-import { childNames } from '../keys/child-names.ts'
+import { countNames } from '../keys/child-names.ts'
 import { nearestContenders, tagOf } from './contenders.ts'
 import { hasOnlyContenders, permitCheck } from './permit-check.ts'
 import { PlaceInLine } from './permit-line.ts'
@@ -20,7 +21,7 @@ export function permitRule(
   const atEnd = (isFromFront: boolean) =>
     nearestContenders(state.local, folder, { modes: plain.modes, limit: 1, isFromFront })[0]
   const countBefore = (before: string) =>
-    childNames(state.local, folder, { after: 'permit-', before, limit: 0 }).count
+    countNames(state.local, folder, { after: 'permit-', before })
   /** `actual` is the number of permits that another contender expects. */
   const requireSame = (actual = permits) => {
     if (actual !== permits) throw permitsError(name, permits, actual)

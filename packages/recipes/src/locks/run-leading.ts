@@ -8,7 +8,6 @@ import { backoffAfter } from '../jobs/backoff.ts'
 import { policies, titleOf } from '../jobs/policy.ts'
 import { JobReporter } from '../jobs/reporter.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import { pause, pauseOn } from '../waiting/pause.ts'
 import { textOf } from '../warning.ts'
 import { type Leadership, withSignal } from './leadership.ts'
@@ -37,7 +36,7 @@ async function leadUntilDone<Result>(
 ): Promise<Awaited<Result>> {
   const { peer, name } = candidate
   const reporter = new JobReporter(peer, 'election', name)
-  const jobs = jobsOf(peer)
+  const { jobs } = peer
   const { backoff } = policies.election
   for (let failures = 0; ; ) {
     let delayMs = 0

@@ -7,7 +7,7 @@ import type { Held } from '../ephemeral/held.ts'
 import { withBegunOutcome } from '../jobs/run-outcome.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { endOfPeer, refuseIfStopped } from '../peer/end-of-peer.ts'
-import { hazardsOf, jobsOf } from '../peer/jobs.ts'
+import { hazardsOf } from '../peer/jobs.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { pause } from '../waiting/pause.ts'
 import { warn } from '../warning.ts'
@@ -69,7 +69,7 @@ async function runAsJob<Result>(
 ): Promise<Awaited<Result> | undefined> {
   const { resource, take, fn, options } = run
   checkRun(fn, options, ['waitMs', 'timeoutMs'])
-  const jobs = jobsOf(resource.peer)
+  const jobs = resource.peer.jobs
   const refusal = refusalOf(jobs)
   const { waitMs } = options
   const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
@@ -116,7 +116,7 @@ async function callHolder<Result>(
   held: Held,
 ): Promise<Awaited<Result>> {
   const { peer } = resource
-  const jobs = jobsOf(peer)
+  const { jobs } = peer
   const timers: RealTimer[] = []
   const after = (ms: number, callback: () => void) =>
     timers.push(jobs.time.setTimeout(callback, ms).unref())
@@ -161,7 +161,7 @@ function refusalOf(jobs: Jobs): AbortSignal {
 function isOfShutdown(error: unknown, peer: RecipePeer): boolean {
   if (isRefusal(error, 'ERR_QUORATE_LOCK_LOST') && peer.state.session.status === 'closed')
     return true
-  const { reason } = jobsOf(peer).drainDeadline
+  const { reason } = peer.jobs.drainDeadline
   return [error, error instanceof Error ? error.cause : undefined].some(
     (one) => isRefusal(one, 'ERR_QUORATE_DRAINING') || (reason !== undefined && one === reason),
   )

@@ -23,7 +23,6 @@ import { Held } from '../ephemeral/held.ts'
 import { takeTicket } from '../ephemeral/take-ticket.ts'
 import type { Ticket } from '../ephemeral/ticket.ts'
 import { retryWhileDiskFull, unlessRefused } from '../keys/outcomes.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { paceAbort } from '../waiting/pace.ts'
 import { untilSlice } from '../waiting/time-slices.ts'
@@ -80,7 +79,7 @@ export class WaitQueue {
     const { signal } = options
     const call = { folders: await this.#folders(signal), mode, signal }
     this.#awaitedFolders = call.folders
-    const askedAt = jobsOf(this.#peer).time.dateNow()
+    const askedAt = this.#peer.jobs.time.dateNow()
     for (;;) {
       const ticket = await retryWhileDiskFull(() => this.#enqueue(call), signal)
       if (ticket === undefined) continue
@@ -166,7 +165,7 @@ export class WaitQueue {
     const { name, state } = this.#peer
     const { modes, modeIn, permits, protocol, checkBefore, checkAfter } = this.#rule
     await checkBefore?.(signal)
-    const { time } = jobsOf(this.#peer)
+    const { time } = this.#peer.jobs
     const value = (attempt: string) =>
       encodeTag({
         attempt,
@@ -194,7 +193,7 @@ export class WaitQueue {
   async #isGranted(call: Call, ticket: Ticket): Promise<boolean> {
     const { signal } = call
     const waiter = new Waiter({ state: this.#peer.state, signal, isContinuous: true })
-    const { time } = jobsOf(this.#peer)
+    const { time } = this.#peer.jobs
     const place = this.#rule.lineUp?.(ticket.path, waiter.wake)
     try {
       for (;;) {

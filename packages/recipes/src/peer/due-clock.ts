@@ -2,13 +2,12 @@
 import { type DueClock, dueClockKey } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../arguments.ts'
 import { unlessAborted } from '../waiting/abort.ts'
-import { jobsOf } from './jobs.ts'
 
 export type DueTime = Omit<DueClock, 'time'>
 
-/** A peer before 0.4.0, a test peer, or a wrapper with its own `jobs.time` gets that time as it is. */
+/** A test peer has its own `jobs.time`, and gets that time as it is. */
 export function dueClockOf(peer: RecipePeer): DueTime {
-  const jobs = jobsOf(peer)
+  const { jobs } = peer
   const clock = (jobs as { readonly [dueClockKey]?: DueClock })[dueClockKey]
   return clock?.time === jobs.time ? clock : uncorrected(() => jobs.time.dateNow())
 }

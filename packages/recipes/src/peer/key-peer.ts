@@ -6,4 +6,4 @@ import type { RecipePeer, RecipeState } from '../arguments.ts'
 export type KeyState = RecipeState & Pick<State, 'get' | 'set' | 'transaction' | 'tryAdd'>
 
 /** The part of a peer that these recipes use. Every `Peer` satisfies it. */
-export type KeyPeer = RecipePeer & Partial<Pick<Peer, 'messages'>> & { readonly state: KeyState }
+export type KeyPeer = RecipePeer & Pick<Peer, 'messages'> & { readonly state: KeyState }

@@ -8,8 +8,7 @@ export type PeerTables<T> = (state: object) => Map<string, T>
 
 /**
  * Keeps one table for each peer. Tables with a `sharedName` are the same for all copies of this
- * package in the process. The copies may be of different versions, so choose a new name when the
- * public members of an entry change.
+ * package in the process.
  */
 export function peerTables<T>(sharedName?: string): PeerTables<T> {
   const tables: WeakMap<object, Map<string, T>> = sharedName ? shared(sharedName) : new WeakMap()

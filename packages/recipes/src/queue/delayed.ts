@@ -8,7 +8,6 @@ import { runSerialized } from '../contention/serialize.ts'
 import { withTurn } from '../contention/turn.ts'
 import { capacityRetryMs, isRefusal } from '../keys/outcomes.ts'
 import { confirmClock, dueClockOf } from '../peer/due-clock.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import type { KeyPeer, KeyState } from '../peer/key-peer.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { Waiter } from '../waiting/waiter.ts'
@@ -111,7 +110,7 @@ export async function keepPromoting(
   keys: QueueKeys,
   signal: AbortSignal,
 ): Promise<void> {
-  const waiter = new Waiter({ state: peer.state, time: jobsOf(peer).time, signal })
+  const waiter = new Waiter({ state: peer.state, time: peer.jobs.time, signal })
   const isOver = () => signal.aborted || peer.state.session.status === 'closed'
   let hasWarned = false
   while (!isOver()) {

@@ -21,7 +21,7 @@
  */
 
 import type { ChildrenRange, KeyValue } from '@quorate/peer'
-import { childNames, eachName, lastName } from '../keys/child-names.ts'
+import { countNames, eachName, lastName } from '../keys/child-names.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import type { KeyState } from '../peer/key-peer.ts'
 import { digitsOf, type Folder, labelOf, nameOf, numberOf, type Place, placeOf } from './labels.ts'
@@ -72,7 +72,7 @@ export class QueueKeys {
   }
 
   sizeOf(folder: string, before?: string): number {
-    return childNames(this.#local, folder, { limit: 0, before }).count
+    return countNames(this.#local, folder, { before })
   }
 
   /**
@@ -213,7 +213,7 @@ export class QueueKeys {
   successorOf(name: string): { readonly key: KeyValue; readonly dueMs: number } | undefined {
     if (labelOf(name).id === undefined) return undefined
     const takings = `${this.folder}/taken/${name}`
-    const [first] = childNames(this.#local, takings, { limit: 1 }).names
+    const [first] = this.#local.children(takings, { limit: 1 }).names
     const key = first?.startsWith(successor) ? this.#local.get(`${takings}/${first}`) : undefined
     return key && { key, dueMs: numberOf(first) }
   }

@@ -3,7 +3,6 @@ import type { AbortOptions, Transaction } from '@quorate/peer'
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
 import { runSerialized } from '../contention/serialize.ts'
 import { withTurn } from '../contention/turn.ts'
-import { childNames } from '../keys/child-names.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import type { KeyPeer, KeyState } from '../peer/key-peer.ts'
 import { QueueKeys, type StoredItem } from './keys.ts'
@@ -70,7 +69,7 @@ export async function retryFailedItems(
   const { state } = peer
   const keys = new QueueKeys(state.local, checkName(name))
   await ask((each) => state.sync(each))
-  const { names } = childNames(state.local, keys.failed, {})
+  const { names } = state.local.children(keys.failed, {})
   const ids: string[] = []
   let limit = maxMoves
   for (let from = 0; from < names.length; ) {

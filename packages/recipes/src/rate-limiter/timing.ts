@@ -1,7 +1,6 @@
 /** A limiter's clocks, and the periods that follow from its window. */
-import { type Peer, type RealTime, realTime } from '@quorate/peer'
+import { type RealTime, realTime } from '@quorate/peer'
 import type { RecipePeer } from '../arguments.ts'
-import { jobsOf } from '../peer/jobs.ts'
 
 /** The share of the window by which the grants under one key may differ in age. */
 const spanShare = 0.025
@@ -28,7 +27,7 @@ export class Timing {
   constructor(peer: RecipePeer, perMs: number) {
     this.#peer = peer
     this.#perMs = perMs
-    this.time = jobsOf(peer).time
+    this.time = peer.jobs.time
     this.spanMs = Math.max(1, perMs * spanShare)
     this.openMs = Math.min(this.spanMs, maxOpenMs)
     this.isShortWindow = perMs <= maxShortWindowMs
@@ -74,16 +73,14 @@ export class Timing {
   }
 }
 
-/** The default of `timing.driftBound`, for an application's wrapper of a peer without `inspect`. */
-const defaultDriftBound = 0.02
 const rereadMs = 1_000
 const driftBounds = new WeakMap<object, { readonly bound: number; readonly readAt: number }>()
 
 /** `inspect()` lists all members, which is too much work for each batch. */
-function driftBoundOf(peer: RecipePeer & Partial<Pick<Peer, 'inspect'>>, now: number): number {
+function driftBoundOf(peer: RecipePeer, now: number): number {
   const known = driftBounds.get(peer)
   if (known !== undefined && now - known.readAt < rereadMs) return known.bound
-  const bound = peer.inspect?.().settings.timing.driftBound ?? defaultDriftBound
+  const bound = peer.inspect().settings.timing.driftBound
   driftBounds.set(peer, { bound, readAt: now })
   return bound
 }

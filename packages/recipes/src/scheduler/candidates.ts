@@ -1,4 +1,4 @@
-/** The election among the schedulers of one name. Every release uses the same keys for it. */
+/** The election among the schedulers of one name. */
 import type { RecipePeer } from '../arguments.ts'
 import { contenderOf, decodeTag } from '../locks/contenders.ts'
 import { queueRule } from '../locks/queue-rule.ts'
@@ -6,15 +6,13 @@ import { exclusive } from '../locks/rules.ts'
 import { WaitQueue } from '../locks/wait-queue.ts'
 import type { Local, ScheduleKeys } from './keys.ts'
 
-/** Marks a candidate that keeps a history, serves triggers and takes part in handovers. */
+/** Without this mark, a scheduler of the previous release would hand nothing over to a candidate. */
 const protocol = 2
 
 export interface ScheduleCandidate {
   readonly path: string
   /** The id of its peer. */
   readonly peer: string
-  /** Whether it runs a release before 0.3.0. */
-  readonly isOld: boolean
 }
 
 export function electionOf(peer: RecipePeer, keys: ScheduleKeys): WaitQueue {
@@ -39,5 +37,5 @@ function candidateAt(local: Local, path: string): ScheduleCandidate | undefined 
   const key = local.get(path)
   if (key === undefined) return undefined
   const tag = decodeTag(key.value)
-  return { path, peer: tag?.peer.id ?? path, isOld: (tag?.protocol ?? 1) < protocol }
+  return { path, peer: tag?.peer.id ?? path }
 }

@@ -22,7 +22,7 @@ import { registerJob } from '../jobs/names.ts'
 import { titleOf } from '../jobs/policy.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
 import { type DueTime, dueClockOf, uncorrected } from '../peer/due-clock.ts'
-import { closingOf, jobsOf } from '../peer/jobs.ts'
+import { closingOf } from '../peer/jobs.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { unlessAborted } from '../waiting/abort.ts'
@@ -78,7 +78,7 @@ export interface Scheduler extends AsyncDisposable {
  */
 export function scheduler(peer: KeyPeer, name: string, options: SchedulerOptions): Scheduler {
   checkPeer(peer)
-  const { time } = jobsOf(peer)
+  const { time } = peer.jobs
   const dueClock = dueClockOf(peer)
   const clock: SchedulerClock = {
     now: dueClock.now,
@@ -107,7 +107,7 @@ export function startScheduler(
       return true
     })
   }
-  const jobs = jobsOf(peer)
+  const { jobs } = peer
   const times = { clock, dueClock, startedAt: dueClock.stamp() }
   return new RunningScheduler({ ...settled, ...times, peer, jobs, name, keys, reporter })
 }

@@ -38,9 +38,6 @@ export async function requestRun(
   if (leader === undefined && !hasScheduler) {
     throw noSchedulerError(name, 'no peer has a scheduler of that name; start one first')
   }
-  if (leader?.isOld) {
-    throw noSchedulerError(name, 'its leader runs a release before 0.3.0; upgrade that peer first')
-  }
   const clock = dueClockOf(peer)
   await confirmClock(clock, signal)
   const value = encodeJson({ at: clock.now() })

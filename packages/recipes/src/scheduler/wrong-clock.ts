@@ -10,8 +10,7 @@ import type { ScheduleContext } from './context.ts'
 
 /** Whether this peer's clock is wrong, and another peer can take the schedule over. */
 export function shouldGiveWay(context: ScheduleContext): boolean {
-  // A release before 0.3.0 takes no handover, so an occurrence could be lost.
-  return context.dueClock.isOwnWrong && rivalsOf(context)[0]?.isOld === false
+  return context.dueClock.isOwnWrong && rivalsOf(context).length > 0
 }
 
 /**

@@ -5,7 +5,6 @@
 
 import type { RecipePeer } from '../arguments.ts'
 import { entriesIn, entryAt, makeEntry, type TicketEntry } from '../ephemeral/entry.ts'
-import { childNames } from '../keys/child-names.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { endOfPeer } from '../peer/end-of-peer.ts'
 import type { Instance, View } from './view.ts'
@@ -23,7 +22,7 @@ export function consistentView(peer: RecipePeer, name: string): View {
     version() {
       const { cluster, epoch } = state.cursor
       const range = { after: 'instance-', before: 'instance-:', limit: 1, reverse: true }
-      const { names, count } = childNames(state.local, folder, range)
+      const { names, count } = state.local.children(folder, range)
       return `${cluster}/${epoch}/${count}/${names[0]}`
     },
     instance(id) {

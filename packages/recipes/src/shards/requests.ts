@@ -6,13 +6,7 @@
  * only if the handler certainly did not run.
  */
 import { createHash } from 'node:crypto'
-import type {
-  AbortOptions,
-  MessageContext,
-  MessageHandler,
-  Messages,
-  RequestError,
-} from '@quorate/peer'
+import type { AbortOptions, MessageContext, MessageHandler, RequestError } from '@quorate/peer'
 import {
   areTooMany,
   checkedSize,
@@ -23,7 +17,6 @@ import {
 import { checkOptions } from '../arguments.ts'
 import { backoffAfter } from '../jobs/backoff.ts'
 import { policies } from '../jobs/policy.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { Waiter } from '../waiting/waiter.ts'
@@ -73,13 +66,13 @@ export function handleRequests(
   const { peer, name, folder } = settings
   requireRule('fn', fn, typeof fn === 'function', 'a function')
   const calls = nestingsOf(settings)
-  return messagesOf(settings).json.handle<Envelope>(topicOf(name), async (envelope, context) => {
+  return settings.peer.messages.json.handle<Envelope>(topicOf(name), async (envelope, context) => {
     const { shard, count, key, value, nesting } = envelope
     const task = taskOf(peer, folder, shard)
     if (nesting && task?.isOverdue) return { isOverdue: true } satisfies Reply
     const end = task?.count === count ? task.beginRequest(nesting) : undefined
     if (task === undefined || end === undefined) return null
-    const [call] = jobsOf(peer).enclosing()
+    const [call] = peer.jobs.enclosing()
     if (call) calls.set(call, () => (task.isStopping ? 'blocking' : (nesting ?? 'nested')))
     let either: ReturnType<typeof eitherSignal> | undefined
     let hasEnded = false
@@ -140,12 +133,12 @@ async function sendToOwner(
   const { peer, folder } = settings
   const { state } = peer
   const { signal } = options
-  const { text } = messagesOf(settings)
-  const { time, enclosing } = jobsOf(peer)
+  const { text } = settings.peer.messages
+  const { time, enclosing } = peer.jobs
   const [call] = enclosing()
   const nestingNow = call && nestingsOf(settings).get(call)
   const waiter = new Waiter({ state, signal, ...(nestingNow && { time }) })
-  // A blocking request may keep a lost shard, or one at an earlier release, from getting an owner.
+  // A blocking request may keep a lost shard from getting an owner.
   let lateAt = Infinity
   for (let attempts = 1; ; attempts++) {
     const nesting = call?.isRunning ? nestingNow?.() : undefined
@@ -175,12 +168,6 @@ function nullIfMoving(error: Partial<RequestError>): null {
   const reason = error.outcome === 'not-applied' ? error.data?.reason : undefined
   if (reason === 'draining' || reason === 'gone') return null
   throw error
-}
-
-function messagesOf({ peer }: Settings): Messages {
-  const { messages } = peer
-  requireRule('peer', peer, messages !== undefined, 'a peer with `messages`; upgrade quorate')
-  return messages
 }
 
 /** A topic has at most 128 bytes, and a name may have more. */

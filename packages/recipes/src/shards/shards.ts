@@ -8,7 +8,6 @@ import { requireFields } from '@quorate/peer/stateless'
 import { checkNoMore, checkPeer, requireWhole } from '../arguments.ts'
 import { JobReporter } from '../jobs/reporter.ts'
 import { recipePath } from '../names/recipe-keys.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
 import type { OwnedShard } from './context.ts'
 import { shardOfKey } from './hash.ts'
@@ -92,7 +91,7 @@ export function shards(
   requireWhole('count', count, 1, maxCount)
   if (previousCount !== undefined) requireWhole('previousCount', previousCount, 1, maxCount)
   const folder = recipePath('shards', name)
-  const settings = { peer, name, folder, count, previousCount, time: jobsOf(peer).time }
+  const settings = { peer, name, folder, count, previousCount, time: peer.jobs.time }
   return {
     count,
     run: (fn, runOptions = {}) =>

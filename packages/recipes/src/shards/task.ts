@@ -6,7 +6,6 @@ import { forceReleasedError, releasedError } from '../errors.ts'
 import { type AttemptEnd, grantUntil, isFailureToStop, startAttempt } from '../jobs/attempt.ts'
 import { backoffAfter } from '../jobs/backoff.ts'
 import { policies } from '../jobs/policy.ts'
-import { jobsOf } from '../peer/jobs.ts'
 import { peerTables } from '../peer/peer-cache.ts'
 import { pauseOn } from '../waiting/pause.ts'
 import type { ShardsContext } from './context.ts'
@@ -100,7 +99,7 @@ export class ShardTask {
     const { peer, time } = this.#context
     const abort = () => this.#stop.abort(reason)
     if (this.#requests === 0) return abort()
-    const ends = [this.#lost.signal, this.#grant.ticket.sessionSignal, jobsOf(peer).drainDeadline]
+    const ends = [this.#lost.signal, this.#grant.ticket.sessionSignal, peer.jobs.drainDeadline]
     if (ends.some(({ aborted }) => aborted)) return abort()
     if (this.isStopping) return
     this.#finishStop = abort
@@ -190,7 +189,7 @@ export class ShardTask {
     const grant = { ...grantUntil(this.#stop.signal), endReason: () => releasedError(ticket.path) }
     const onOverdue = () => this.#warnOfSlowStop('the function', 'its signal aborted')
     const check = () => this.check()
-    return startAttempt({ kind: 'shards', name, jobs: jobsOf(peer), grant, onOverdue }, (attempt) =>
+    return startAttempt({ kind: 'shards', name, jobs: peer.jobs, grant, onOverdue }, (attempt) =>
       fn({
         shard,
         signal: attempt.signal,

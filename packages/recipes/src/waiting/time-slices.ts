@@ -35,19 +35,14 @@ export function untilSlice(time: RealTime): Promise<void> | undefined {
 }
 
 function admit(): Promise<void> | undefined {
-  if (slice !== undefined) return now() < slice.endsAt ? undefined : slice.next
+  if (slice !== undefined) return realTime.performanceNow() < slice.endsAt ? undefined : slice.next
   if (++callers < untimedCallers) return undefined
   const { promise: next, resolve } = Promise.withResolvers<void>()
-  slice = { endsAt: now() + sliceMs, next }
+  slice = { endsAt: realTime.performanceNow() + sliceMs, next }
   realTime.setTimeout(() => {
     slice = undefined
     callers = 0
     resolve()
   }, 0)
   return undefined
-}
-
-/** Peers of 0.3.0 and earlier have only the wall clock. */
-function now(): number {
-  return (realTime.performanceNow ?? realTime.dateNow)()
 }

@@ -3,15 +3,8 @@ import assert from 'node:assert/strict'
 import type { Peer } from '@quorate/peer'
 import { config, counter, queue } from '@quorate/recipes'
 import { SimulatedCluster } from '../support/cluster.ts'
-import { withState } from '../support/overridden-peer.ts'
 
 const item = new Uint8Array(1)
-
-/** A peer without ranges. */
-const asReleased = (peer: Peer): Peer =>
-  withState(peer, ({ local }) => ({
-    local: { get: local.get, children: (path: string) => local.children(path) },
-  }))
 
 describe('competing processes', function () {
   this.timeout(0)
@@ -109,17 +102,6 @@ describe('competing processes', function () {
     end.abort()
     await done(consuming)
     assert.ok(Math.min(...shares) >= 7, `shares: ${shares}`)
-  })
-
-  it('keep the sum exact when only some of them add in the log', async () => {
-    const adding = peers.flatMap((peer, i) =>
-      Array.from({ length: 20 }, () => counter(i === 0 ? asReleased(peer) : peer, 'n').add(1)),
-    )
-    const sums = (await done(Promise.all(adding))).map(Number).sort((a, b) => a - b)
-    assert.deepEqual(
-      sums,
-      Array.from({ length: 60 }, (_, i) => i + 1),
-    )
   })
 
   it('remove the ticket of a process that does not use its turn', async () => {

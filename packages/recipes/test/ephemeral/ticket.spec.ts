@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import type { KeyValue } from '@quorate/peer'
 import type { RecipePeer } from '../../src/arguments.ts'
 import { Ticket } from '../../src/ephemeral/ticket.ts'
+import { jobs } from '../support/jobs.ts'
 
 const path = '/q/lock-1'
 
@@ -17,7 +18,7 @@ function aPeer() {
   const keys = new Map([[path, key]])
   const cursor = { cluster: 'c', epoch: 2, revision: 9 }
   const state = { session, cursor, local: { get: (name: string) => keys.get(name) } }
-  return { peer: { id: 'p', name: 'p', state } as unknown as RecipePeer, session, keys }
+  return { peer: { id: 'p', name: 'p', state, jobs } as unknown as RecipePeer, session, keys }
 }
 
 describe('a ticket', () => {

@@ -2,29 +2,7 @@
 import assert from 'node:assert/strict'
 import type { RecipePeer, RecipeState } from '@quorate/recipes'
 import { recipes, runChaos } from '../support/chaos.ts'
-
-/** Returns a peer with parts of its state overridden. */
-function withState(
-  peer: RecipePeer,
-  change: (state: RecipeState) => Partial<RecipeState>,
-): RecipePeer {
-  const { state } = peer
-  const passed: RecipeState = {
-    get session() {
-      return state.session
-    },
-    get cursor() {
-      return state.cursor
-    },
-    local: state.local,
-    create: (...words) => state.create(...words),
-    delete: (...words) => state.delete(...words),
-    sync: (...words) => state.sync(...words),
-    watch: (...words) => state.watch(...words),
-    ...change(state),
-  }
-  return { id: peer.id, name: peer.name, state: passed }
-}
+import { withState } from '../support/overridden-peer.ts'
 
 const again = { seed: 5, recipe: 'semaphore', chaosMs: 10_000 } as const
 

@@ -1,7 +1,9 @@
 /** A `run` whose lock is lost before its function begins, or before it returns. */
+
 import assert from 'node:assert/strict'
 import { inspect } from 'node:util'
 import { lock, readWriteLock, semaphore } from '@quorate/recipes'
+import { overlaid } from '../support/overridden-peer.ts'
 import { createTestCluster } from '../support/test-cluster.ts'
 
 const lost = { code: 'ERR_QUORATE_LOCK_LOST', outcome: 'unknown' }
@@ -92,7 +94,7 @@ describe('the loss of a lock in run', function () {
         },
       })
       const calls = []
-      const paused = { id: peer.id, name: peer.name, jobs: peer.jobs, state }
+      const paused = overlaid(peer, { state })
       await lock(paused, 'a')[call](({ isHeld }) => calls.push({ isHeld, grants }))
       assert.deepEqual(calls, [{ isHeld: true, grants: 2 }])
     })

@@ -1,8 +1,10 @@
 /** Of two users of a semaphore that disagree, only the later one in the log is refused. */
+
 import assert from 'node:assert/strict'
 import type { RecipePeer } from '../../src/arguments.ts'
 import { semaphore } from '../../src/locks/semaphore.ts'
 import { SimulatedCluster } from '../support/cluster.ts'
+import { jobs } from '../support/jobs.ts'
 
 const folder = '/recipes/semaphores/s'
 const tag = (permits: number) =>
@@ -56,7 +58,7 @@ function aPeer(before: readonly number[] = []) {
       return { path: paths[before.length], revision: before.length }
     },
   }
-  return { peer: { id: 'p', name: 'p', state } as unknown as RecipePeer, deleted }
+  return { peer: { id: 'p', name: 'p', state, jobs } as unknown as RecipePeer, deleted }
 }
 
 describe('a semaphore', () => {

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
 import { type Peer, type RealTime, realTime } from '@quorate/peer'
-import { dueClockKey } from '@quorate/peer/internal'
 import type { SimulatedProcess } from '@quorate/simulator/world'
 import { queue, scheduler, scheduleStatus } from '../../src/index.ts'
 import { dueClockOf } from '../../src/peer/due-clock.ts'
@@ -268,7 +267,7 @@ describe("due times by the majority's clock", function () {
     assert.ok(comparisons.size >= 2 && comparisons.size <= 4, `${comparisons.size} comparisons`)
   })
 
-  it('use the time as it is for a peer of an earlier release, or a wrapper with its own time', async () => {
+  it('use the time as it is for a peer with its own time', async () => {
     const [a] = await found(3)
     step(a, jumps.behind)
     const { jobs } = a.peer
@@ -278,8 +277,6 @@ describe("due times by the majority's clock", function () {
       return clock.now()
     }
     assert(Math.abs((await nowWith({})) - trueNow()) < 50)
-    const old = overlaid(jobs, { [dueClockKey]: undefined })
-    assert.equal(await nowWith({ jobs: old }), jobs.time.dateNow())
     const time = { ...realTime, dateNow: () => 5 }
     assert.equal(await nowWith({ jobs: overlaid(jobs, { time }) }), 5)
   })

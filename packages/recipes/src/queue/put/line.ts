@@ -18,7 +18,6 @@ import { paceAbort } from '../../waiting/pace.ts'
 import { untilTrue } from '../../waiting/until-true.ts'
 import { reserveForPromotion } from '../delayed.ts'
 import type { QueueKeys } from '../keys.ts'
-import { sweepIds } from '../stale-ids.ts'
 import { append, maxSteps, maxWaitMs } from '../steps.ts'
 import { PutBatch } from './batch.ts'
 import type { NewItem } from './options.ts'
@@ -185,7 +184,6 @@ export class PutLine {
       if (refusal === undefined) put.resolve(true)
       else put.reject(refusal)
     }
-    sweepIds(this.#peer.state, this.#keys, puts.filter(({ item }) => item.id !== undefined).length)
   }
 
   #onFailed(puts: readonly PendingPut[], batch: PutBatch, error: unknown): void {

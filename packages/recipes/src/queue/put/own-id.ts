@@ -1,5 +1,4 @@
 /** Notices a handler that puts the id of its own item. That id is still in use, so the put stores nothing. */
-import { jobsOf } from '../../peer/jobs.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
 import { PeerCache } from '../../peer/peer-cache.ts'
 import { warn } from '../../warning.ts'
@@ -16,7 +15,7 @@ export function holdOf(peer: KeyPeer, keys: QueueKeys, id: string): string {
 /** Warns once for each queue. An explicit `ifExists: 'ignore'` is deliberate. */
 export function warnIfOwnId(peer: KeyPeer, keys: QueueKeys, { id, ifExists }: PutOptions): void {
   if (id === undefined || ifExists !== undefined) return
-  const calls = jobsOf(peer).enclosing()
+  const calls = peer.jobs.enclosing()
   if (!calls.some(({ holds }) => holds.includes(holdOf(peer, keys, id)))) return
   warned.get(peer.state, keys.folder, () => {
     const problem = `a handler of ${keys.folder} put its own id ${JSON.stringify(id)}, which is in use until the handler ends, so the put stores nothing`

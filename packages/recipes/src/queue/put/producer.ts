@@ -22,9 +22,6 @@ export interface Producer<T> {
 
 const linesOf = peerTables<Pick<PutLine, 'add' | 'isLast'>>('put-lines')
 
-/** For each queue, the batch that further puts of a copy of 0.3.0 can join. */
-const earlierBatchesOf = peerTables<unknown>('put-batches')
-
 export function producer<T>(
   peer: KeyPeer,
   keys: QueueKeys,
@@ -36,8 +33,6 @@ export function producer<T>(
     const name = `${waits} ${capacity} ${keys.folder}`
     const open = lines.get(name)
     if (open?.isLast) return open.add(item, signal)
-    // A put that joined that batch later would overtake this one.
-    earlierBatchesOf(peer.state).delete(keys.folder)
     const onEmpty = () => {
       if (lines.get(name) === line) lines.delete(name)
     }

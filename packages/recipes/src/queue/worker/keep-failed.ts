@@ -3,7 +3,6 @@ import { OperationAbandonedError, type RealTimer } from '@quorate/peer'
 import { JobReporter } from '../../jobs/reporter.ts'
 import { capacityRetryMs, isRefusal } from '../../keys/outcomes.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
-import { jobsOf } from '../../peer/jobs.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
 import { Waiter } from '../../waiting/waiter.ts'
 import { warn } from '../../warning.ts'
@@ -28,7 +27,7 @@ export async function keepTrimming<T>(
   signal: AbortSignal,
 ): Promise<void> {
   const { state } = peer
-  const { time } = jobsOf(peer)
+  const { time } = peer.jobs
   const clock = dueClockOf(peer)
   const waiter = new Waiter({ state, time, signal })
   const isOver = () => signal.aborted || state.session.status === 'closed'
@@ -74,7 +73,7 @@ function deletionWarnings(
   name: string,
   keep: KeepFailed,
 ): Disposable & { readonly add: (count: number) => void } {
-  const { time } = jobsOf(peer)
+  const { time } = peer.jobs
   let count = 0
   let pause: RealTimer | undefined
   const report = () => {

@@ -6,8 +6,9 @@
  * The line decides only who tries. Safety rests on the checks in each claim, so a worker may go
  * without a ticket in a full store, and may remove the ticket of a worker that has stalled.
  */
+
 import { abandonKey } from '../../ephemeral/removal.ts'
-import { childNames } from '../../keys/child-names.ts'
+import { countNames } from '../../keys/child-names.ts'
 import type { KeyState } from '../../peer/key-peer.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
 import { empty } from '../steps.ts'
@@ -30,12 +31,13 @@ export class WorkerLine {
 
   /** How many workers share the waiting items, including this one. */
   get length(): number {
-    return Math.max(1, childNames(this.#state.local, this.#folder, { limit: 0 }).count)
+    return Math.max(1, countNames(this.#state.local, this.#folder))
   }
 
   /** The ticket of the worker whose turn it is. Undefined if this worker may claim. */
   get ahead(): string | undefined {
-    const first = childNames(this.#state.local, this.#folder, { limit: 2 })
+    const first = this.#state.local
+      .children(this.#folder, { limit: 2 })
       .names.map((name) => `${this.#folder}/${name}`)
       .find((path) => path !== this.#removed)
     return first === this.#ticket?.path ? undefined : first

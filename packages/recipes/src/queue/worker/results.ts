@@ -4,7 +4,6 @@ import { OperationAbandonedError, type Transaction } from '@quorate/peer'
 import { runSerialized } from '../../contention/serialize.ts'
 import { capacityRetryMs, isRefusal } from '../../keys/outcomes.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
-import { jobsOf } from '../../peer/jobs.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
 import { pauseOn } from '../../waiting/pause.ts'
@@ -170,7 +169,7 @@ export class ResultWriter {
         const text = `${this.#keys.folder}: a worker cannot record a result, and keeps trying`
         if (!hasWarned) warn(this.#peer, text, { err })
         hasWarned = true
-        await pauseOn(jobsOf(this.#peer).time, capacityRetryMs, claim.sessionSignal)
+        await pauseOn(this.#peer.jobs.time, capacityRetryMs, claim.sessionSignal)
       }
     }
     claim.abandon()

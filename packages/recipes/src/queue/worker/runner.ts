@@ -4,7 +4,6 @@ import type { Jobs } from '@quorate/peer'
 import { assert } from '../../assert.ts'
 import { type AttemptEnd, type AttemptOptions, startAttempt } from '../../jobs/attempt.ts'
 import type { JobReporter } from '../../jobs/reporter.ts'
-import { jobsOf } from '../../peer/jobs.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
 import { messageWithCauses } from '../../warning.ts'
 import type { Encoding } from '../encodings.ts'
@@ -41,7 +40,7 @@ export class ItemRunner<T> {
     reporter: JobReporter<'queue'>,
   ) {
     this.#definition = definition
-    this.#jobs = jobsOf(definition.peer)
+    this.#jobs = definition.peer.jobs
     this.#results = results
     this.#lost = lost
     this.#reporter = reporter

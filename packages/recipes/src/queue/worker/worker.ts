@@ -15,11 +15,10 @@ import { assert } from '../../assert.ts'
 import { registerJob } from '../../jobs/names.ts'
 import { titleOf } from '../../jobs/policy.ts'
 import { JobReporter } from '../../jobs/reporter.ts'
-import { childNames } from '../../keys/child-names.ts'
 import { encodeJson } from '../../keys/json.ts'
 import { capacityRetryMs, isRefusal } from '../../keys/outcomes.ts'
 import { dueClockOf } from '../../peer/due-clock.ts'
-import { closingOf, jobsOf } from '../../peer/jobs.ts'
+import { closingOf } from '../../peer/jobs.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
 import { untilSlice } from '../../waiting/time-slices.ts'
 import { type WaitCauses, Waiter } from '../../waiting/waiter.ts'
@@ -96,7 +95,7 @@ class WorkerLoop<T> {
 
   constructor(definition: WorkerDefinition<T>, stopping: AbortController) {
     this.#definition = definition
-    this.#jobs = jobsOf(definition.peer)
+    this.#jobs = definition.peer.jobs
     this.#stopping = stopping
     this.#title = titleOf('queue', definition.name)
     this.#waiter = new Waiter({ state: definition.peer.state, time: this.#jobs.time })
@@ -263,8 +262,8 @@ class WorkerLoop<T> {
       this.#isStoreFull = false
       return this.#choose()
     }
-    const later = childNames(peer.state.local, keys.items, { after: first.item.name, limit: 0 })
-    const share = Math.ceil((later.count + 1) / this.#line.length)
+    const later = peer.state.local.children(keys.items, { after: first.item.name, limit: 0 })
+    const share = Math.ceil(((later.count ?? 0) + 1) / this.#line.length)
     return [first, ...candidates.take(Math.min(this.#freeSlots, share) - 1)]
   }
 

@@ -24,7 +24,7 @@ export function planMoves(elections: readonly ScheduleElection[]): Map<string, s
     const leader = election.movingTo ?? election.candidates[0]
     if (leader === undefined) continue
     loads.set(leader.peer, loadOf(leader.peer) + 1)
-    if (leader.isOld || election.movingTo !== undefined) continue
+    if (election.movingTo !== undefined) continue
     if (!movable.has(leader.peer)) movable.set(leader.peer, [])
     movable.get(leader.peer)?.push(election)
   }
@@ -36,16 +36,10 @@ export function planMoves(elections: readonly ScheduleElection[]): Map<string, s
       movable.delete(from)
       continue
     }
-    const to = reachable(election).reduce((a, b) => (loadOf(b.peer) < loadOf(a.peer) ? b : a))
+    const to = election.candidates.reduce((a, b) => (loadOf(b.peer) < loadOf(a.peer) ? b : a))
     if (loadOf(to.peer) + 2 > loadOf(from)) continue
     loads.set(from, loadOf(from) - 1).set(to.peer, loadOf(to.peer) + 1)
     moves.set(election.name, to.path)
   }
   return moves
-}
-
-/** A candidate of an earlier release neither takes a handover nor passes one on. */
-function reachable({ candidates }: ScheduleElection): readonly ScheduleCandidate[] {
-  const firstOld = candidates.findIndex(({ isOld }) => isOld)
-  return firstOld < 0 ? candidates : candidates.slice(0, firstOld)
 }

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { planMoves, type ScheduleElection } from '../../../src/scheduler/spread/plan.ts'
 
-/** Each text is one election, with a letter for each candidate. A capital runs an old release. */
+/** Each text is one election, with a letter for each candidate. */
 function electionsOf(...queues: string[]): ScheduleElection[] {
   return queues.map((queue, i) => ({
     name: `job-${i}`,
-    candidates: [...queue].map((peer) => ({ peer, path: peer, isOld: peer < 'a' })),
+    candidates: [...queue].map((peer) => ({ peer, path: peer })),
   }))
 }
 
@@ -24,10 +24,6 @@ describe('the plan that spreads schedules', () => {
 
   it('moves a schedule only to a peer that has it', () => {
     assert.equal(targets(electionsOf('a', 'a', 'a', 'ab', 'c')), 'b')
-  })
-
-  it('moves none from, to or past an earlier release', () => {
-    assert.equal(targets(electionsOf('Xa', 'Xa', 'Xa', 'bYc', 'bYc', 'bYc')), '')
   })
 
   it('counts a schedule that is moving for its target', () => {
