@@ -13,7 +13,7 @@
 import type { AbortOptions, Json, KeyValue } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
 import { checkOptions, checkPeer, requireWhole } from '../arguments.ts'
-import { compareAndSet } from '../contention/compare-and-set.ts'
+import { compareAndSet, setIfSame } from '../contention/compare-and-set.ts'
 import { asJson, decodeJson, encodeJson, isSameJson } from '../keys/json.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
 import { unlessAborted } from '../waiting/abort.ts'
@@ -168,7 +168,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
     const path = this.#path
     const steps = historySteps(this.#peer, path, { value, keep: this.#options.history })
     const transaction = this.#peer.state.transaction()
-    transaction.set(path, encodeJson(value), { ifRevision: read?.revision ?? 0 })
+    setIfSame(transaction, { path, value: encodeJson(value), read })
     if (steps.create !== undefined) {
       transaction.create(`${historyPath(path)}/value-`, steps.create, { sequential: true })
     }
