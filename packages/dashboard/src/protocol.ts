@@ -215,7 +215,7 @@ export interface QueueRow extends JobRow {
   readonly delayed: number
   readonly active: number
   readonly failed: number
-  /** The calls of `process`. Callers of `take` and workers of 0.3.0 are not counted. */
+  /** The calls of `process`. Callers of `take` are not counted. */
   readonly workers: number
   readonly isPaused?: true
   /** Whether items are waiting with no worker and no pause, and none is being taken. */

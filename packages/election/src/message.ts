@@ -24,7 +24,7 @@ export type TransferMessage =
   | { readonly type: 'prepare'; readonly term: Term }
   /**
    * Whether a majority answered the target. `term` repeats the request's. It also acknowledges a
-   * `hand-over`; releases up to 0.3.0 neither send nor heed that.
+   * `hand-over`.
    */
   | { readonly type: 'prepared'; readonly term: Term; readonly isReady: boolean }
   /**
@@ -71,7 +71,7 @@ export type ElectionMessage =
       readonly type: 'beat'
       readonly term: Term
       readonly round: number
-      /** The stickiness on which the leader bases this round's lease. Earlier releases omit it. */
+      /** The stickiness on which the leader bases this round's lease. */
       readonly electionTimeoutMs?: number
       /** The length of the leader's stalls, while it keeps stalling. It asks for the receiver's. */
       readonly stallMs?: number
@@ -80,9 +80,9 @@ export type ElectionMessage =
       readonly type: 'beat-ack'
       readonly term: Term
       readonly round: number
-      /** Repeats the heartbeat's value if it exceeds the usual one. Earlier releases omit it. */
+      /** Repeats the heartbeat's value if it exceeds the usual one. */
       readonly electionTimeoutMs?: number
-      /** The sender's longest recent stall, if it has one or was asked. Earlier releases omit it. */
+      /** The sender's longest recent stall, if it has one or was asked. */
       readonly stallMs?: number
     }
   /** The receiver used a stale term. `term` is the sender's. */

@@ -78,7 +78,7 @@ export const datacenterTiming: Timing = {
 
 /**
  * For small devices and crowded machines on one LAN. An idle peer wakes less often, and a silent
- * leader is replaced later. Earlier releases join with these four values, so the rest stays as it is.
+ * leader is replaced later.
  */
 export const economyTiming: Timing = {
   ...lanTiming,

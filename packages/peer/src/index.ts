@@ -34,6 +34,7 @@ export { type RealTime, type RealTimer, realTime } from './async/real-time.ts'
 export type { PeerSettings } from './core/settings.ts'
 export { createPeer } from './create-peer.ts'
 export { optionsFromEnv } from './env/options-from-env.ts'
+/** @internal For the test kit and the benchmarks. */
 export { onPorts } from './host/ports-host.ts'
 export type { Drained, DrainOptions } from './jobs/drain-options.ts'
 export type { JobCall, Jobs } from './jobs/jobs.ts'

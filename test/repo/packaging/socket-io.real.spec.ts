@@ -1,7 +1,9 @@
 /** `quorate/socket.io` in the single package, without and with Socket.IO. */
+
 import assert from 'node:assert/strict'
 import { cpSync, mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { release } from '@quorate/cluster'
 import { until } from '@quorate/test-support/until'
 import { root } from '@quorate/tools/root.js'
 import { copySinglePackage } from '@quorate/tools/testing/shared-build'
@@ -103,7 +105,7 @@ await peer.stop()
 
 const withOldServer = `
 import { createAdapter } from 'quorate/socket.io'
-const Adapter = createAdapter({ messages: { send() {} } })
+const Adapter = createAdapter({ state: {}, jobs: { [Symbol.for('quorate.release')]: '${release}' } })
 try {
   new Adapter({ name: '/', server: {} })
 } catch ({ code, message }) {

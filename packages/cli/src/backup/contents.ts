@@ -6,7 +6,7 @@ export interface SavedKey {
   readonly value: Uint8Array
   readonly isContainer: boolean
   readonly ttlMs: number | undefined
-  /** 0 for a node that is not a key. Missing in a backup of 0.2.0. */
+  /** 0 for a node that is not a key. Missing in a backup without versions. */
   readonly version?: number
   readonly record?: SavedRecord
 }

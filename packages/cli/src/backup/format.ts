@@ -3,7 +3,7 @@
  * SHA-256 of all bytes before that line. A file that was cut short therefore has no checksum.
  *
  * Version 2 has a record for each of ZooKeeper's nodes, and lines for the nodes that are not keys. A
- * cluster without records gets version 1, which 0.2.0 can restore.
+ * cluster without records gets version 1.
  */
 import { createHash } from 'node:crypto'
 import { pipe } from 'it-pipe'
@@ -21,7 +21,7 @@ export interface Header {
   readonly sequence: number
   readonly createdAt: string
   readonly keys: number
-  /** Missing in a backup of 0.2.0. */
+  /** Missing in a backup without versions. */
   readonly hasVersions?: true
   /** How many nodes are not keys: the root and the implicit parents. Only version 2 has it. */
   readonly parents?: number

@@ -1,12 +1,12 @@
 /** Says what a restore leaves out, so that nothing is lost in silence. */
 import type { Contents, SavedKey } from './contents.ts'
 
-/** The warning for a backup of 0.2.0, which does not say whether its cluster had a gateway. */
+/** The warning for a backup without versions, which does not say whether its cluster had a gateway. */
 export function oldBackupWarning(hasSafeCounters: boolean): string {
   const counters = hasSafeCounters
     ? 'sequential nodes continue with safe, higher numbers'
     : 'the numbers of sequential nodes start again, and may collide with old nodes or sort before them'
-  return `this backup was written by 0.2.0 and has only keys and values, so versions start again. If ZooKeeper's clients used its cluster: ACLs, Stat and null data are lost, any client can read the new nodes, and ${counters}`
+  return `this backup has only keys and values, so versions start again. If ZooKeeper's clients used its cluster: ACLs, Stat and null data are lost, any client can read the new nodes, and ${counters}`
 }
 
 /** What is lost if only the keys are written; undefined if nothing is. */

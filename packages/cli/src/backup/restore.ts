@@ -52,7 +52,7 @@ export interface Restoring extends Writer {
   readonly subtree?: string | undefined
 }
 
-/** Whole nodes; keys and then safe counters, for a backup of 0.2.0; or only keys. */
+/** Whole nodes; keys and then safe counters, for a backup without versions; or only keys. */
 type Method = 'nodes' | 'counters' | 'keys'
 
 interface Plan {

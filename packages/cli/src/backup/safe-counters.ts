@@ -1,12 +1,12 @@
 /**
- * Chooses sequence counters for a backup of 0.2.0, which has none. A counter must be above the numbers
+ * Chooses sequence counters for a backup that has none. A counter must be above the numbers
  * of deleted children too: ClickHouse, for example, remembers the last entry that it has read.
  */
 import { type MinCounter, nameOf, parentOf, rootPath, type Sliced } from '@quorate/replicated-state'
 import type { SavedKey } from './contents.ts'
 import { nodePathsOf } from './selection.ts'
 
-/** The most children that one revision of 0.2.0 could give a parent. */
+/** The most children that one revision of such a backup's cluster could give a parent. */
 const childrenPerRevision = 4_096
 
 /** Keeps cversion, which is about twice the counter, a positive 32-bit number. */

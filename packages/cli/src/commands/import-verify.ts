@@ -54,9 +54,7 @@ async function receiptFor(peer: Peer, subtree: string, signal: AbortSignal): Pro
     .sort((a, b) => Number(b.zxid - a.zxid) || b.subtree.length - a.subtree.length)
   if (latest !== undefined) return latest
   const others = all.map((receipt) => receipt.subtree).join(', ')
-  const hint = others
-    ? `; name one of ${others} as the chroot or --subtree`
-    : '; release 0.3.0 recorded none'
+  const hint = others ? `; name one of ${others} as the chroot or --subtree` : ''
   throw new Failure(
     exitCodes.notFound,
     `the cluster has no record of an import of ${subtree}${hint}`,

@@ -94,7 +94,7 @@ export class OldImage implements Component, RejoinRule {
     this.#polls.set([], now)
   }
 
-  /** Earlier releases report only this about a later run. */
+  /** A member has heard a later run of this identity. */
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
     if (inbound.type !== 'known-boot' || inbound.latest <= this.#options.bootCounter) return
     if (!this.#isSole) this.#onFound(from, 'a later start of this peer', now)

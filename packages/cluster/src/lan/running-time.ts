@@ -39,7 +39,7 @@ export class RunningTime implements Component {
     this.#counted = StoredRunningTime.decode(stored?.values.get(valueName) ?? new Uint8Array(0))
   }
 
-  /** Whether this peer has counted less than ten minutes. Earlier releases counted nothing. */
+  /** Whether this peer has counted less than ten minutes. It is false if no count is stored. */
   get isYoung(): boolean {
     return this.#counted.ms < youngMs
   }

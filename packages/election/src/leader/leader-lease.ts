@@ -26,7 +26,7 @@ interface Acknowledged {
 export interface Periods {
   readonly electionTimeoutMs: number
   readonly leaseMs: number
-  /** Whether a voter may be of 0.1.0, which promises only the usual timeout and repeats none. */
+  /** Whether the longer lease counts only for voters that have repeated the longer timeout. */
   readonly needsEcho?: boolean
 }
 

@@ -103,7 +103,7 @@ export class Stalls {
     return Math.max(...recent.map(({ ms }) => ms))
   }
 
-  /** Takes a voter's report. An earlier release reports nothing, so it never counts as healthy. */
+  /** Takes a voter's report. A voter that reports nothing never counts as healthy. */
   onAck(from: PeerId, stallMs: number | undefined, now: Instant): void {
     const isStalling = this.#endangersLease(stallMs ?? 0)
     this.baseline.onReport(from, isStalling ? stallMs : undefined, now)

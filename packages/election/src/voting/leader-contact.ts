@@ -34,7 +34,7 @@ export class LeaderContact {
     this.#reportedAt.clear()
   }
 
-  /** Records a granted vote. It has no age after a restart or a transfer, or from an earlier release. */
+  /** Records a granted vote. It has no age after a restart or a transfer. */
   onVote(voter: PeerId, ageMs: number | undefined, now: Instant): void {
     this.#reportedAt.set(voter, ageMs === undefined ? undefined : now - ageMs)
   }

@@ -1,6 +1,6 @@
 /**
  * Tells a queue that has no consumer from one whose consumer is between two items. A caller of `take`
- * and a worker of 0.3.0 are on no roster, so only the movement of the queue shows them.
+ * and a worker that started in a full store are on no roster, so only the movement of the queue shows them.
  */
 
 /** How long the first item must stay untouched before a queue counts as having no worker. */

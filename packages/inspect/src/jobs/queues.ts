@@ -12,7 +12,7 @@ import { IdleQueues } from './idle-queues.ts'
 
 export interface QueueFacts extends QueueCounts {
   readonly name: string
-  /** Callers of `take` and workers of 0.3.0 are missing. */
+  /** Callers of `take` are missing. */
   readonly workers: readonly QueueWorkerStatus[]
   readonly isPaused: boolean
   /** Whether items wait with no worker and no pause, and none has been taken since an earlier call. */

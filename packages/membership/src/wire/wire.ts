@@ -43,7 +43,7 @@ export type Message =
       readonly target: PeerId
       /** Asks for the target's own record, because the sender does not know it yet. */
       readonly introduce: boolean
-      /** Asks for the ack by datagram. Earlier releases answer over their own link. */
+      /** Asks for the ack by datagram. */
       readonly byDatagram?: boolean
     }
   | {

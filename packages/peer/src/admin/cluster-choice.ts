@@ -130,7 +130,7 @@ function remainError(
   )
   const text =
     `these peers have not joined the cluster ${id}: ${remaining.join('; ')}. They join only while it ` +
-    'has a leader, so check that a majority of its voters is running. Peers of release 0.2.0 or with ' +
+    'has a leader, so check that a majority of its voters is running. Peers with ' +
     'bootstrap.expect never leave by themselves: stop them, rename their storage directories, and ' +
     'start them without the bootstrap option'
   return keepError('peers-remain', id, text, peers)

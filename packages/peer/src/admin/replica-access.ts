@@ -16,7 +16,7 @@ export interface ReplicaAccess {
   readonly own: () => ClusterView['state']
   /**
    * Fetches a member's applied state, or a part of it. Resolves with undefined if the member has none,
-   * refuses, runs an earlier release, or is silent for 5 s. This peer's own replica does not change.
+   * refuses or is silent for 5 s. This peer's own replica does not change.
    * `onProgress` gets the number of bytes that have arrived.
    */
   readonly copyOf: (

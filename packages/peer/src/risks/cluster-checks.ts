@@ -1,4 +1,4 @@
-/** Judges the cluster as a whole. A peer of an earlier release reports less, which shows no risk. */
+/** Judges the cluster as a whole. */
 import { decodeTags } from '@quorate/cluster'
 import { majority, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'

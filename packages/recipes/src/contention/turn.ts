@@ -7,7 +7,7 @@
  *
  * Turns decide only the order of attempts. Safety rests on the check in each write, so a call may
  * always go without a turn: when the store has no space for a ticket, or the first process has
- * stalled. A process of 0.1.0 takes no turns.
+ * stalled.
  */
 import { createHash } from 'node:crypto'
 import type { RecipeState } from '../arguments.ts'

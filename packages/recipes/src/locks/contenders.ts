@@ -14,7 +14,7 @@ export interface Tag {
   readonly peer: PeerLabel
   /** When the contender joined, by its own wall clock, in milliseconds since 1970. */
   readonly since: number
-  /** How long a holder waited. It is 0 until `grant-time.ts` corrects it; 0.2.0 does not write it. */
+  /** How long a holder waited. It is 0 until `grant-time.ts` corrects it. */
   readonly waitedMs?: number | undefined
   /** For a semaphore, the number of permits that the contender expects. */
   readonly permits?: number | undefined

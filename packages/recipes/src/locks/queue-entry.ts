@@ -15,7 +15,7 @@ export interface QueueEntry {
   readonly since: Date | undefined
   /**
    * When it became a holder, by that peer's wall clock, to within a second. Undefined for a waiter,
-   * and for a holder that runs 0.2.0 or earlier.
+   * and for a holder whose key does not record it.
    */
   readonly heldSince?: Date | undefined
 }

@@ -1,8 +1,8 @@
 /**
  * Maps the name of a recipe to its key, and back.
  *
- * A name that is valid in a path is used as it is, below `/recipes/<kind>`, as in every earlier
- * release. Those names use up all paths there, so any other name is escaped below
+ * A name that is valid in a path is used as it is, below `/recipes/<kind>`.
+ * Those names use up all paths there, so any other name is escaped below
  * `/recipes/escaped/<kind>`, where it cannot meet one of them.
  *
  * Safety: the key depends on the name alone. If it depended on `limits.pathBytes`, a change of that

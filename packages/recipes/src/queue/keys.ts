@@ -9,13 +9,13 @@
  *   number 0;
  * - `taken/item-N/at-TIME`: the item's successor: a value that was put with `ifExists: 'replace'` while
  *   the item was active, and its due time;
- * - `delayed/TIME-…` and `failed/TIME-…`: items that no consumer may take. Earlier releases do not
- *   look there. A failed item has its error in the key `error` below it;
- * - `ids/id-ID`: points to the item with this id. It counts only while that item exists, because a
- *   consumer of an earlier release leaves it behind;
+ * - `delayed/TIME-…` and `failed/TIME-…`: items that no consumer may take.
+ *   A failed item has its error in the key `error` below it;
+ * - `ids/id-ID`: points to the item with this id. It counts only while that item exists, because
+ *   stored data may have one that was left behind;
  * - `workers/worker-M`: the workers that have a free slot, in the order of their turns;
- * - `roster/worker-M`: all workers, for the tools. Earlier releases neither write nor read it;
- * - `paused`: while it exists, no consumer claims an item. Earlier releases do not read it.
+ * - `roster/worker-M`: all workers, for the tools;
+ * - `paused`: while it exists, no consumer claims an item.
  *
  * Every addition to `items` changes the folder's own key, and so does every put.
  */

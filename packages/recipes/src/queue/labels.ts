@@ -1,7 +1,6 @@
 /**
  * The names of items' keys. A name carries what must stay with the item: its id and its used
- * attempts. An earlier release, which knows nothing of them, then keeps and deletes them with the
- * item. A value stays exactly as it was put.
+ * attempts. A value stays exactly as it was put.
  */
 
 import { randomInt } from 'node:crypto'

@@ -28,7 +28,7 @@ export interface QueueItemStatus extends QueueItem {
   /** When a delayed item is due. */
   readonly dueAt: number | undefined
   readonly failedAt: number | undefined
-  /** The peer that holds an active item. A full store and a worker of 0.3.0 do not record it. */
+  /** The peer that holds an active item. A full store does not record it. */
   readonly holder: { readonly id: string; readonly name: string } | undefined
   /** When a worker claimed an active item, if it has recorded that. */
   readonly startedAt: number | undefined
@@ -39,7 +39,7 @@ export interface QueueItemStatus extends QueueItem {
 }
 
 export interface QueueStatus extends QueueCounts {
-  /** In the order of their start. Workers of 0.3.0, and those that started in a full store, are missing. */
+  /** In the order of their start. Those that started in a full store are missing. */
   readonly workers: QueueWorkerStatus[]
   readonly isPaused: boolean
   /** Whether items are waiting without a pause, but no worker runs and no consumer holds an item. */

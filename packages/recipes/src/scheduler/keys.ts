@@ -1,9 +1,6 @@
 /**
  * The keys of a schedule, and how to read them from this replica. Any peer may have written them,
  * so a damaged value counts as missing.
- *
- * Releases before 0.3.0 know only the record and the election, and drop unknown fields when they
- * write the record. Everything else therefore has keys of its own.
  */
 import type { Json } from '@quorate/peer'
 import type { RecipeState } from '../arguments.ts'
@@ -131,7 +128,7 @@ export type StoredRun = {
   readonly peer: string
   /** The key of the leader that started it. Once that key is gone, the attempt is cut off. */
   readonly candidate: string
-  /** The record's `last` at that time. If that differs, an earlier release has led since. */
+  /** The record's `last` at that time. If that differs, later occurrences have run. */
   readonly last: number | undefined
   /** Set once the attempt has ended: when the next one is due. */
   readonly retryAt?: number | undefined

@@ -34,7 +34,7 @@ export function encodeRecord(last: number, inForce: ScheduleRule | undefined): U
   return encodeJson({ last, schedule: inForce } as Json)
 }
 
-/** Version 0.1.0 stores no rule. It is assumed to have had this one, if it could have. */
+/** A stored record may have no rule. It is assumed to have had this one, if it could have. */
 function ruleInForce(rule: ScheduleRule, stored: Json | undefined): ScheduleRule | undefined {
   if (stored === undefined) return 'cron' in rule || 'once' in rule ? undefined : rule
   return isSameJson(stored, rule as Json) ? rule : storedRule(stored)

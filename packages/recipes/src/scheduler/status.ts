@@ -7,7 +7,7 @@ import { isInstant, keysOf, readRun, storedNames } from './keys.ts'
 import { describeRule, nextOfRule, storedRule } from './rule.ts'
 
 export interface ScheduleStatus {
-  /** The schedule, for display. It is `unknown` until a leader has stored it, which 0.1.0 does not. */
+  /** The schedule, for display. It is `unknown` until a leader has stored it. */
   readonly schedule: string
   /** The first occurrence that was neither run nor skipped. It is in the past if that is overdue. */
   readonly next: Date | undefined

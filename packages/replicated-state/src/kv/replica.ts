@@ -161,7 +161,7 @@ export class Replica {
       forgetOldest(this.termEndRevisions, maxTermStarts)
     }
     this.#last = { term: entry.term as Term, index: this.#last.index + 1 }
-    // Begins with the first identity, so that the entries of earlier releases give the same snapshot.
+    // Begins with the first identity, so that entries without one give the same snapshot.
     if (this.terms.starts.length > 0 || 'termId' in entry) this.terms.add(entry, this.#last.index)
     this.onEntry?.()
     if (entry.type === 'operation' && batch !== undefined)

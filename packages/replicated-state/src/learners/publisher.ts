@@ -3,8 +3,7 @@
  * write per learner, and the leader is the busiest peer.
  *
  * Safety does not depend on the choice: a follower publishes only committed entries, which every
- * leader of its term holds. A follower of 0.1.0 reports no listeners, so it is never
- * chosen.
+ * leader of its term holds.
  */
 import type { Instant, PeerId, Timing } from '@quorate/kernel'
 import { minDelegatedListeners } from '../limits.ts'

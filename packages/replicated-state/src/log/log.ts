@@ -152,7 +152,7 @@ export class Log {
   /** Empties the log and restarts it after a snapshot. */
   reset(base: Position, configuration: ConfigurationAt | undefined, terms?: TermHistory): void {
     this.terms = new TermHistory(terms?.starts)
-    // The snapshot of an earlier release names only the term of its last entry.
+    // A stored snapshot may name only the term of its last entry.
     if (base.index > 0 && this.terms.starts.length === 0) this.terms.starts.push({ ...base, id: 0 })
     this.restoredCommit = 0
     this.#base = base

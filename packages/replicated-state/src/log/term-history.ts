@@ -13,7 +13,7 @@ export interface TermStart {
   readonly term: Term
   /** The index of the term's first entry. Without an identity, the term may have begun earlier. */
   readonly index: number
-  /** 0 if the term has no identity, as under a leader of 0.6.0 or earlier. */
+  /** 0 if the term has no identity, which a stored log may have. */
   readonly id: number
 }
 

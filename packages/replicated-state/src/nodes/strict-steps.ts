@@ -96,7 +96,7 @@ export class StrictSteps {
     const { path, value, isNull } = step
     const refusal = this.#refusal(step, rights.write, 'dataChanges')
     if (refusal !== undefined) return refusal
-    // 0.2.0 refuses a `set` of the root, so every replica must.
+    // A `set` of the root is refused, and stored logs must apply as they did.
     if ((path === rootPath) !== (step.type === 'set-root')) return 'bad-path'
     if (path === rootPath) {
       this.#records.setRootData(isNull ? undefined : value)

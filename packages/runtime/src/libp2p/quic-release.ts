@@ -6,7 +6,7 @@ export const packageName = ['@chainsafe', 'libp2p-quic'].join('/')
 
 export const installQuic = `npm install ${packageName}@^2.1.6`
 
-/** Earlier releases contain a quinn-proto with advisories about remote memory exhaustion. */
+/** Earlier releases of that library contain a quinn-proto with advisories about remote memory exhaustion. */
 const firstFixed = '2.1.4'
 
 /** Returns a warning if the loaded library lacks those fixes. */

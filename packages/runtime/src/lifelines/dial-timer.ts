@@ -4,7 +4,7 @@ import { clearInterval, performanceNow, setInterval } from '../time/real-time.ts
 /** A pair needs three turns of the event loop, and the voter waits 30 s for it. */
 const timeoutMs = 20_000
 const checkMs = 200
-/** A voter of an earlier release waits this long for the token. */
+/** A longer gap between two checks means that this process has stalled. */
 const stallMs = 1_000
 
 export class DialTimer {

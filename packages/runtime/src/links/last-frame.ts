@@ -4,7 +4,7 @@
  */
 import type { Socket } from 'node:net'
 
-/** It starts with no valid protobuf tag, so earlier releases drop the frame as unreadable. */
+/** It starts with no valid protobuf tag, so no other frame is taken for it. */
 const prefix = Buffer.from('\x07last')
 
 export function asLastFrame(bytes: Uint8Array): Uint8Array {

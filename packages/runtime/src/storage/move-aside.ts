@@ -38,7 +38,7 @@ export async function finishMove(directory: string): Promise<string | undefined>
   const moving = join(folder, name)
   await mkdir(databaseLocation(moving), { recursive: true, mode: 0o700 })
   for (const path of [moving, folder, directory]) await syncDirectory(path)
-  // The witness goes last. Until then an earlier release, which knows no move, refuses the rest.
+  // The witness goes last. Until then it shows that the rest is incomplete.
   const [from, to] = [databaseLocation(directory), databaseLocation(moving)]
   await moveFiles(from, to, (file) => file !== windowsLockName)
   await moveFiles(directory, moving, (file) => ownFiles.test(file))

@@ -63,7 +63,7 @@ export function revisionOf({ revision, note }: NonNullable<PeerRow['position']>)
 export function Staleness({ what, source }: { what: string; source: Overview['source'] }) {
   if (source === undefined) {
     return html`<${Empty} title="${what} are unknown"
-      hint="No reachable peer has sent its keys. Peers of a release before 0.3.0 send none without a leader." />`
+      hint="No reachable peer has sent its keys." />`
   }
   return html`<p class="banner warning">
     <strong>Possibly stale.</strong> This is what <bdi>${source.name}</bdi> had at revision ${count(source.revision)}.

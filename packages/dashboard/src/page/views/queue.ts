@@ -119,7 +119,7 @@ function Contents({ queue, contents, now }: Shown & { contents: QueueContents })
   const workers = contents.workers.map((worker) => html`<${Worker} worker=${worker} />`)
   const noWorker = queue.lacksWorker
     ? 'No worker takes these items. Call process() on a queue of exactly this name.'
-    : 'None. Callers of take() and workers of releases before 0.4.0 are not listed.'
+    : 'None. Callers of take() are not listed.'
   const sections = (['active', 'waiting', 'delayed'] as const).map((state) => {
     const rows = contents[state].map(
       (item) => html`<${Item} queue=${queue} state=${state} item=${item} now=${now} />`,

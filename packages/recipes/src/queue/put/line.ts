@@ -2,8 +2,8 @@
  * The puts of one process into one queue, in the order of their calls. Those that wait together share
  * a transaction, and so a turn (`turn.ts`). One transaction is in flight at a time.
  *
- * A line is one serialized operation, on the path that a copy of 0.3.0 uses for its puts. It takes
- * more puts only while no other call is queued behind it, so neither copy overtakes the other.
+ * A line is one serialized operation. It takes more puts only while no other call is queued behind
+ * it, so no put overtakes another.
  *
  * A put that is aborted before it is sent leaves the line. One that is aborted in flight is abandoned,
  * and its transaction is withdrawn once no caller waits for it.

@@ -36,7 +36,6 @@ export class LostAttempts {
   readonly #peer: KeyPeer
   readonly #keys: QueueKeys
   readonly #wake: () => void
-  /** Undefined for a peer of an earlier release. Every lost attempt then counts. */
   readonly #stalls: StallWatch | undefined
   /** The cause of each session's end, as it appeared at that moment. */
   readonly #losses = new WeakMap<AbortSignal, Loss>()

@@ -173,7 +173,6 @@ class WorkerLoop<T> {
       if (candidates.length > 0) return await this.#claim(candidates)
     }
     if (keys.isPaused) {
-      // A worker of an earlier release goes on, and would have to skip this one at each turn.
       line.leave()
       return await this.#wait({ paths: [keys.paused] })
     }

@@ -72,7 +72,7 @@ export class OccurrenceRunner {
     const run = readRun(peer.state.local, keys)
     if (run === undefined) return undefined
     store.adoptRun()
-    // An earlier release ignores the key, and may have run later occurrences since.
+    // In stored data, later occurrences may have run since.
     const isLatest = readRecord(this.#context).last === run.last
     if (run.retryAt !== undefined) {
       if (isLatest && run.attempt < attempts && !this.#hasCrashedOut(run))

@@ -1,6 +1,6 @@
 /**
  * Keeps the voters' names, addresses and features in a file beside the store. The peer works without
- * them, so every failure is ignored. Earlier releases ignore the file, and a copy that is set aside lacks it.
+ * them, so every failure is ignored. A copy that is set aside lacks it.
  */
 import { readFile, rename, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'

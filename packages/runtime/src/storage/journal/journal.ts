@@ -89,8 +89,7 @@ export class Journal {
     const { location, warn } = this.#options
     const text =
       `the peer has stopped, but its journal in ${location} stays because ${reason}. Nothing is ` +
-      'lost: the next start reads the journal, so do not delete it. A release before 0.3.0 refuses ' +
-      'the directory; to go back to one, fix the cause, start this release and stop it again'
+      'lost: the next start reads the journal, so do not delete it'
     warn?.(new Error(text, { cause }))
   }
 

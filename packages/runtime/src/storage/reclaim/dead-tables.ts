@@ -1,6 +1,6 @@
 /**
- * Before the database opens, removes the tables that hold only deleted runs. Earlier releases kept
- * them until the disk was full. Unlike a compaction, this needs no free disk space.
+ * Before the database opens, removes the tables that hold only deleted runs. A stored directory may
+ * be full of them. Unlike a compaction, this needs no free disk space.
  *
  * The tables leave the manifest in one synced edit, and only then are their files removed. LevelDB
  * does the same, so every release opens the directory after a power failure at any point.

@@ -471,8 +471,7 @@ describe('the journal', function () {
   })
 
   describe('at a stop', () => {
-    const stays =
-      /journal in .* stays because (.*)\. Nothing is lost.* before 0\.3\.0.* stop it again/
+    const stays = /journal in .* stays because (.*)\. Nothing is lost.* do not delete it/
     let directory: string
     let disk: Disk
     let warnings: string[]
