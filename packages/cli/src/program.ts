@@ -25,7 +25,7 @@ import { addWatchCommand } from './commands/watch.ts'
 import { addSharedFlags } from './connection/flags.ts'
 import { hideSecrets } from './connection/secret.ts'
 import { CommandContext } from './context.ts'
-import { exitCodes, failureOf } from './failure.ts'
+import { exitCodes, failureOf, hasCode } from './failure.ts'
 import { examples, exitCodeHelp, packageVersion } from './help.ts'
 import { safeJson, safeText } from './terminal/text.ts'
 
@@ -113,6 +113,9 @@ function report(error: unknown, { output }: CommandContext, args: readonly strin
   const { exitCode, message: text } = failureOf(error)
   if (exitCode === exitCodes.ok) return exitCode
   const message = exitCode === exitCodes.usage ? hideSecrets(text, args) : text
-  output.note(output.isJson ? safeJson({ error: message, exitCode }) : `quorate: ${message}`)
+  const shown = output.isJson ? safeJson({ error: message, exitCode }) : `quorate: ${message}`
+  // Only the list of what a deployed peer lacks has lines. A name in another error must not forge one.
+  const hasLines = hasCode(error, 'ERR_QUORATE_OPTION') && 'missing' in Object(error).data
+  for (const line of hasLines ? shown.split('\n') : [shown]) output.note(line)
   return exitCode
 }

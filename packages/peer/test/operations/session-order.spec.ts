@@ -25,7 +25,12 @@ function aPeer() {
         id: 'a',
         name: 'a',
         clock,
-        cluster: { state: {}, election: {}, limits: { pathBytes: 99, valueBytes: 99 } },
+        cluster: {
+          state: {},
+          election: {},
+          settings: { timing: lanTiming, maxSessionTimeoutMs: 5_000 },
+          limits: { pathBytes: 99, valueBytes: 99 },
+        },
         sessionUntil: (number: number) => (number === machine.session ? 9 : undefined),
         start: () => {},
         dispatch: () => {},
