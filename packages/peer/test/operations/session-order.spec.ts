@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import type { ClusterNotice } from '@quorate/cluster'
 import { lanTiming } from '@quorate/kernel'
 import { Peer } from '../../src/peer.ts'
-import { stderrLogger } from '../../src/reporting/stderr-logger.ts'
+import { silentLogger } from '../../src/reporting/logger.ts'
 
 const value = new Uint8Array([1])
 const result = { ok: true, revision: 1, keys: [{ path: '/leader', version: 1 }] } as const
@@ -40,7 +40,7 @@ function aPeer() {
         close: () => Promise.resolve(),
       } as never
     },
-    { cluster: 'x', timing: lanTiming, logger: stderrLogger },
+    { cluster: 'x', timing: lanTiming, logger: silentLogger },
   )
   const report = (number: number, status: 'opened' | 'expired') => {
     machine.session = status === 'opened' ? number : 0
