@@ -13,7 +13,7 @@ describe('settings of an old cluster', () => {
   const old = WireSettings.encode(rest)
 
   it('applies the default limits to operations', () => {
-    assert.deepEqual(limitsOf(old), defaultLimits)
+    assert.deepEqual(limitsOf(old), { ...defaultLimits, isProvisional: true })
   })
 
   it('a peer with the defaults takes part in it', () => {

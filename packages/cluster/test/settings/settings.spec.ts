@@ -71,7 +71,7 @@ describe('settings', () => {
   })
 
   it('uses the configured limits, capped at what every peer can handle', () => {
-    assert.deepEqual(limitsOf(disk), defaultLimits)
+    assert.deepEqual(limitsOf(disk), { ...defaultLimits, isProvisional: true })
     const { valueBytes, storeBytes } = limitsOf(other)
     assert.deepEqual([valueBytes, storeBytes], [77, maxLimits.storeBytes])
     assert.deepEqual(limitsOf(new Uint8Array([255])), defaultLimits)
