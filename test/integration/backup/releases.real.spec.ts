@@ -45,7 +45,10 @@ describe('A restore', function () {
     const peer = await startPeer()
     await create(await clientOf(peer), '/queue', { isPrivate: true })
     const file = join(import.meta.dirname, '../command/fixtures/format-1-zookeeper.backup')
-    assert.match(await succeed(peer, 'restore', file, '--replace'), /Warning: .*0\.2\.0.*ACLs/)
+    assert.match(
+      await succeed(peer, 'restore', file, '--replace'),
+      /Warning: .*only keys and values.*ACLs/,
+    )
     // The restore has raised the epoch, which ends the earlier session.
     const owner = await clientOf(peer)
     const last = { '/queue/item-': 7, '/emptied/log-': 7, '/digits/2026': 7, '/named/id-': 17e8 }

@@ -11,6 +11,8 @@ export const publishedNames: Readonly<Record<string, string>> = { '@quorate/peer
 
 /** The helpers use only this file of the runtime, whose entry point would bring the network stack along. */
 const syncFile = join(import.meta.dirname, '../../../runtime/src/storage/sync-file.ts')
+/** Likewise for the cluster. */
+const release = join(import.meta.dirname, '../../../cluster/src/reports/release.ts')
 
 /** `folder` is the absolute path of the package that is built. */
 export function besideQuorate(folder: string): Plugin {
@@ -19,6 +21,7 @@ export function besideQuorate(folder: string): Plugin {
     setup(build) {
       build.onResolve({ filter: /^@quorate\// }, ({ path }) => {
         if (path === '@quorate/runtime') return { path: syncFile }
+        if (path === '@quorate/cluster') return { path: release }
         const name = publishedNames[path]
         return name === undefined ? undefined : { path: name, external: true }
       })

@@ -1,7 +1,7 @@
 /** Reports that this peer runs with the cluster's settings instead of its options. */
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
-import { optionsDifference } from './settings.ts'
+import { optionsDifference } from '../settings/settings.ts'
 
 /** `own`: the encoded settings of this peer's options. Each difference is reported once. */
 export function adoptionWarning({ state, context }: ClusterParts, own: Uint8Array): Component {
