@@ -26,6 +26,8 @@ interface Setup {
   /** A launcher's arguments, before those of the program. */
   readonly words?: readonly string[]
   readonly createVoter?: typeof createPeer
+  /** The recipe of the voter's release. */
+  readonly lockOf?: typeof lock
 }
 
 describe('releaseOnExit with work pending', function () {
@@ -58,10 +60,10 @@ describe('releaseOnExit with work pending', function () {
   }
 
   /** Ends the holder, and resolves when the voter has the lock. */
-  async function takeOver(next: Peer, output: () => string) {
+  async function takeOver(next: Peer, output: () => string, lockOf = lock) {
     const isHeld = () => next.state.local.get('/held') !== undefined
     await until('the holder has the lock', isHeld, 30_000).catch(() => assert.fail(output()))
-    const acquired = lock(next, 'job').acquire({ signal: AbortSignal.timeout(30_000) })
+    const acquired = lockOf(next, 'job').acquire({ signal: AbortSignal.timeout(30_000) })
     await next.state.text.set('/end', '')
     await acquired
     const { marks } = next.inspect()
@@ -69,12 +71,13 @@ describe('releaseOnExit with work pending', function () {
   }
 
   /** The next holder writes the same file as the old one, and its text must be the last. */
-  async function handOver(ending: string, { own, launch, words = [], createVoter }: Setup = {}) {
+  async function handOver(ending: string, setup: Setup = {}) {
+    const { own, launch, words = [], createVoter, lockOf } = setup
     const { next, options } = await startVoter(createVoter)
     const file = join(directory, 'report')
     const args = [...words, JSON.stringify({ ...options, ...own }), ending, file]
     const holder = startProcess({ program, env: {}, ...launch }, ...args)
-    const taken = await takeOver(next, () => holder.output)
+    const taken = await takeOver(next, () => holder.output, lockOf)
     writeFileSync(file, 'the new holder')
     await holder.ends()
     assert.equal(readFileSync(file, 'utf8'), 'the new holder')
@@ -217,13 +220,12 @@ describe('releaseOnExit with work pending', function () {
 
   describe('beside a voter of 0.10.0', () => {
     const release = useRelease('0.10.0')
-    const createVoter: typeof createPeer = async (options) =>
-      (await import(release.quorate())).createPeer(options)
 
-    it('frees the lock at once if no work is pending', () => assertAtOnce('throw', { createVoter }))
-
-    it('waits while a write is queued', () =>
-      assertWaits('queued-write', { createVoter }, /with a file request pending/))
+    it('frees the lock after a queued write', async () => {
+      const createVoter = (await import(release.quorate())).createPeer
+      const lockOf = (await import(release.recipes())).lock
+      await assertAtOnce('queued-write', { createVoter, lockOf })
+    })
   })
 
   describe('with a holder of 0.10.0', () => {
