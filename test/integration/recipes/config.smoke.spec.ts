@@ -1,6 +1,5 @@
 /** Configuration and counters of `@quorate/recipes` on a test cluster. */
 import assert from 'node:assert/strict'
-import { mock } from 'node:test'
 import { type Config, config, counter, type StandardSchema } from '@quorate/recipes'
 import { bytes, text } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
@@ -194,9 +193,8 @@ describe('configuration', function () {
   it('survives a listener that throws', async () => {
     const one = await at(peers[0])
     const warnings: string[] = []
-    const warn = mock.method(peers[0].jobs.logger, 'warn', ({ err }, text) =>
-      warnings.push(`${text}: ${err}`),
-    )
+    const warn = (warning: Error) => warnings.push(warning.message)
+    process.on('warning', warn)
     one.on('config:change', () => {
       throw new Error('of a listener')
     })
@@ -207,7 +205,7 @@ describe('configuration', function () {
     })
     for (const limit of [2, 3]) await one.update(() => ({ limit }))
     await until('both errors are reported', () => warnings.length === 4)
-    warn.mock.restore()
+    process.off('warning', warn)
     assert.deepEqual([one.value.limit, calls], [3, 2])
     for (const warning of warnings) {
       assert.match(warning, /^configuration \/\S+, a listener of config:change failed: Error: of a/)

@@ -97,8 +97,10 @@ describe('schedulers', function () {
   it('warn about a failed run, naming the run and where it ran, and continue', async () => {
     const warnings = []
     const failures: { readonly at: string; readonly error: Error }[] = []
-    const warn = mock.method(peers[0].jobs.logger, 'warn', ({ err }, message) =>
-      warnings.push({ message, cause: err }),
+    const warn = mock.method(
+      peers[0].jobs.logger,
+      'warn',
+      ({ err }, message) => err && warnings.push({ message, cause: err }),
     )
     const one = scheduler(peers[0], name, {
       schedule: { every: 20 },
