@@ -1,10 +1,11 @@
 /** `peer.stop()` while functions hold something. */
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
+import { mock } from 'node:test'
 import type { Peer } from '@quorate/peer'
 import { leaderElection, lock, queue, scheduler, semaphore, shards } from '@quorate/recipes'
 import { collectWarnings, settled, startCluster } from '../support/calls.ts'
-import type { SimulatedCluster } from '../support/cluster.ts'
+import { quietLogger, type SimulatedCluster } from '../support/cluster.ts'
 import { createTestCluster } from '../support/test-cluster.ts'
 import { useWorldTime } from '../support/world-time.ts'
 
@@ -26,6 +27,8 @@ const kinds = {
 describe('a stop under a running function', function () {
   this.timeout(60_000)
   const warnings = collectWarnings()
+  beforeEach(() => void mock.method(quietLogger, 'warn', (_fields, text) => warnings.push(text)))
+  afterEach(() => mock.restoreAll())
   let cluster: SimulatedCluster
   let peer: Peer
   let other: Peer
