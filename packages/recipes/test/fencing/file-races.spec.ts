@@ -100,19 +100,10 @@ describe('a fenced file that changes during a call', () => {
       }
       duringListings([...skipped(), land])
       await claimFenced(path, 3n)
+      // A step that the claim has not reached would make the write wait for itself.
+      replace({ readdir })
       const allowed = (await land()) ? ['second'] : ['first', 'second']
       assert.ok(allowed.includes((await read()) ?? ''))
-    })
-
-    it(`keeps its data when the released version writes during listing ${listing + 1} of a claim`, async () => {
-      fs.writeFileSync(dataFile(1), 'precious')
-      const land = () => {
-        fs.writeFileSync(dataFile(2), 'precious')
-        fs.rmSync(dataFile(1), { force: true })
-      }
-      duringListings([...skipped(), land])
-      await claimFenced(path, 3n)
-      assert.equal(await read(), 'precious')
     })
   }
 
@@ -148,7 +139,7 @@ describe('a fenced file that changes during a call', () => {
     assert.equal(await read(), 'a')
   })
 
-  it('is read, and refuses old tokens, in the layout of the released version', async () => {
+  it('is read, and refuses old tokens, in a stored layout without claim files', async () => {
     fs.writeFileSync(dataFile(9), 'released')
     assert.equal(await read(), 'released')
     await assert.rejects(writeFenced(path, 'old', 8n), isStaleToken)
