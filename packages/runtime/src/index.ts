@@ -60,7 +60,6 @@ export { resolveOptions as resolvePortsOptions } from './options.ts'
 export type { RuntimePorts } from './runtime-ports.ts'
 /** @internal */
 export { holdsStore } from './storage/directory/holds-store.ts'
-export { lostFilesCheck } from './storage/directory/lost-files.ts'
 /** @internal */
 export { importDatabase } from './storage/leveldb/import-database.ts'
 /** @internal */

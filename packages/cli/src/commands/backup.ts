@@ -13,7 +13,7 @@ import { restoreMarker } from '../backup/markers.ts'
 import { moveAside } from '../backup/other-cluster.ts'
 import { restore } from '../backup/restore.ts'
 import { isWithin, selectSubtree } from '../backup/scope.ts'
-import { accessTo } from '../backup/writing.ts'
+import { findSource } from '../backup/source.ts'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure, failureOf } from '../failure.ts'
 import { examples } from '../help.ts'
@@ -65,21 +65,20 @@ async function backUp(context: CommandContext, file: string): Promise<void> {
     const text = `${file} also receives the command's messages; redirect stderr, or name another file`
     throw new Failure(exitCodes.usage, text)
   }
-  const peer = await context.connectSynced()
-  const { cursor } = peer.state
-  const { replica } = accessTo(peer).view.state
+  const peer = await context.find()
+  const replica = await findSource(context, peer)
   if (replica.tree.has(restoreMarker)) {
     const text = `a restore is unfinished; finish it, or delete ${restoreMarker} to accept the keys as they are`
     throw new Failure(exitCodes.refused, text)
   }
   const { keys, parents } = capture(replica)
-  const { cluster, log } = peer.inspect()
+  const { cluster } = peer.inspect()
   const header: Header = {
     cluster: cluster.name,
-    clusterId: cursor.cluster,
-    epoch: cursor.epoch,
-    revision: cursor.revision,
-    sequence: log.sequence,
+    clusterId: cluster.id ?? '',
+    epoch: replica.epoch,
+    revision: replica.tree.revision,
+    sequence: replica.tree.sequence,
     createdAt: new Date(realTime.dateNow()).toISOString(),
     keys: keys.length,
     hasVersions: true,

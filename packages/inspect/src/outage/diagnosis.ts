@@ -158,7 +158,7 @@ function votersStalled(stalled: readonly NamedPeer[], { missing }: Survey): Find
 }
 
 function freeSpace(full: readonly NamedPeer[]): string {
-  return `Free disk space on ${listed(full)}, without deleting anything in the storage directory but old copies in its folder set-aside. Writes resume within 5 s, and nothing is lost. If there is space, check for a hung disk or too few file descriptors.`
+  return `Free disk space on ${listed(full)}, without deleting anything in the storage directory but old copies in its folder set-aside. Writes resume within 5 s, and nothing is lost. If there is space, check for a hung disk or too few file descriptors. If a peer says that its directory was deleted, run \`quorate backup\` before any restart.`
 }
 
 function cutOff(leader: NamedPeer, { self }: Survey): Finding {

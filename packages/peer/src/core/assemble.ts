@@ -22,6 +22,7 @@ import { hasDiskQuorum, lacksDiskSpace } from '../model/quorum.ts'
 import { Session } from '../model/session.ts'
 import { Requests } from '../operations/requests.ts'
 import { SessionOrder } from '../operations/session-order.ts'
+import { deletedDirectoryOf } from '../reporting/logger.ts'
 import { RiskWatch } from '../risks/risk-watch.ts'
 import { FirstCatchUp } from '../state/first-catch-up.ts'
 import { State } from '../state/state.ts'
@@ -82,8 +83,9 @@ export function assemble(
   const { admin, isObserver } = administration
   const isClosing = () => status.isStopping || jobs.draining.aborted
   const setUp = isObserver ? undefined : settings.setUp
+  const deletedDirectory = () => deletedDirectoryOf(status.storageLack)
   const risks: RiskWatch | undefined =
-    setUp && new RiskWatch({ host, admin, isClosing, warn }, setUp)
+    setUp && new RiskWatch({ host, admin, isClosing, deletedDirectory, warn }, setUp)
   const components: PeerComponents = {
     clusterName: settings.cluster,
     isOnLan: settings.listen?.host === 'lan',

@@ -77,7 +77,7 @@ export function onNotice(peer: PeerComponents, notice: HostNotice): void {
     case 'not-admitted':
       return onNotAdmitted(peer, notice)
     case 'storage':
-      status.hasDiskSpace = notice.lack === undefined
+      status.storageLack = notice.lack
       return announcer.storage(notice.lack)
     case 'left':
       // A peer that the test kit has crashed waits for no job.

@@ -47,7 +47,7 @@ export interface PeerEvents {
   /** A misconfiguration keeps this peer out of the cluster. The peer keeps trying. */
   refused: [{ reason: string }]
   /**
-   * The disk is full, or a write has stalled; `error` says which. Until it can write again, this
+   * The disk is full, a write has stalled, or the directory was deleted; `error` says which. Until it can write again, this
    * peer serves reads but neither votes nor leads.
    */
   'storage:full': [{ error: Error }]

@@ -39,7 +39,14 @@ export function runtimeWarner(logger: Logger) {
 
 /** Returns the log message for the error that blocks storage: a stalled write or a full disk. */
 export function storageWarning(error: Error): string {
+  if (deletedDirectoryOf(error) !== undefined) return 'storage has lost its files'
   return isStalledWrite(error) ? 'a storage write has stalled' : 'storage is full'
+}
+
+/** The directory, if the error says that its files are gone. */
+export function deletedDirectoryOf(error: Error | undefined): string | undefined {
+  const isDeleted = error instanceof QuorateError && error.data.problem === 'deleted'
+  return isDeleted ? String(error.data.directory) : undefined
 }
 
 function isStalledWrite(error: Error): boolean {

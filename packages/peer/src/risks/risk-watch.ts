@@ -32,6 +32,8 @@ export interface RiskPorts {
   readonly admin: Pick<AdminRequests, 'askReports'>
   /** Whether the peer drains or stops. It then keeps the risks that it has. */
   readonly isClosing: () => boolean
+  /** The storage directory, while its files are gone. */
+  readonly deletedDirectory: () => string | undefined
   readonly warn: (text: string, fields: object) => void
 }
 
@@ -46,9 +48,6 @@ export class RiskWatch {
   readonly #jobs = new Set<object>()
   #jobAt: Instant = Number.NEGATIVE_INFINITY
   #machine: string | undefined
-  /** The results of the last two looks at the directory. A rejoin moves its files for a moment. */
-  #lostFiles: readonly (string | undefined)[] = []
-  #isLooking = false
   #published = '[[],null]'
   #rounds = 0
   #cancel = ignore
@@ -115,7 +114,6 @@ export class RiskWatch {
     if (isClosing()) return
     if (++this.#rounds === podRound)
       this.#keep(this.#setUp.checkPod(host.address, this.#stopped.signal))
-    if (this.#rounds % 2 === 1) this.#lookAtFiles()
     const ofCluster = await this.#checkAsLeader(now)
     if (isClosing()) return
     const begun = this.#states.update([...this.#checkSelf(now), ...ofCluster], now)
@@ -127,22 +125,11 @@ export class RiskWatch {
       warn(`${warning}; ${remedy}, or add '${name}' to acceptRisks`, { risk: name })
   }
 
-  /** A look at a dead mount takes a thread for good, so there is only one at a time. */
-  #lookAtFiles(): void {
-    if (this.#isLooking) return
-    this.#isLooking = true
-    const looking = this.#setUp.findLostFiles().catch(() => undefined)
-    void looking.then((directory) => {
-      this.#lostFiles = [directory, this.#lostFiles[0]]
-      this.#isLooking = false
-    })
-  }
-
   #checkSelf(now: Instant): Finding[] {
     const findings = [...this.#fixed]
-    const [directory, before] = this.#lostFiles
-    if (directory && before) {
-      const fact = `the storage directory ${directory} or some of its files were deleted or moved`
+    const directory = this.#ports.deletedDirectory()
+    if (directory !== undefined) {
+      const fact = `the storage directory ${directory} or some of its files were deleted, moved or replaced`
       findings.push({ name: 'deleted-storage', fact })
     }
     if ((this.#jobs.size > 0 || now - this.#jobAt < recentJobMs) && this.#setUp.lacksHandler()) {

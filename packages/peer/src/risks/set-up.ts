@@ -4,7 +4,7 @@ import { readFile, realpath } from 'node:fs/promises'
 import { resolve } from 'node:path'
 import { isMainThread } from 'node:worker_threads'
 import { type Address, parseAddress } from '@quorate/kernel'
-import { gracePeriodSeconds, isLoopback, lostFilesCheck } from '@quorate/runtime'
+import { gracePeriodSeconds, isLoopback } from '@quorate/runtime'
 import { readLineage } from '../env/ancestors.ts'
 import { defaultDrainMs } from '../jobs/drain-options.ts'
 import type { ResolvedOptions } from '../options/peer-options.ts'
@@ -24,8 +24,6 @@ export interface SetUp {
   readonly readMachine: () => Promise<string | undefined>
   readonly checksAtStart: readonly (() => Promise<Finding[]>)[]
   readonly checkPod: (address: Address, stopped: AbortSignal) => Promise<Finding[]>
-  /** Resolves with the storage directory if its files are gone. */
-  readonly findLostFiles: () => Promise<string | undefined>
 }
 
 export function setUpOf(
@@ -35,11 +33,9 @@ export function setUpOf(
 ): SetUp {
   const { env } = process
   const { cluster, storage, stopOnSignal, discovery } = options
-  // The application may change its folder later, and a deploy may move a symbolic link.
+  // The application may change its folder later.
   const directory = storage && resolve(storage.directory)
-  let path: Promise<string> | undefined
-  const realPath = (given: string) => (path ??= realpath(given).catch(() => given))
-  const hasLostFiles = lostFilesCheck()
+  const realPath = (given: string) => realpath(given).catch(() => given)
   return {
     accepted: options.acceptRisks ?? [],
     isDeployed,
@@ -60,8 +56,6 @@ export function setUpOf(
       const fact = `the pod's grace period of ${seconds} s is below drainMs (${drainMs})`
       return [{ name: 'short-grace-period', fact }]
     },
-    findLostFiles: async () =>
-      directory && (await hasLostFiles(await realPath(directory))) ? directory : undefined,
   }
 }
 

@@ -21,7 +21,7 @@ export const riskTable = {
   'temporary-storage': "this peer's data can be lost; put it on a disk or a persistent volume",
   'network-storage': 'its locks and syncs may not protect the data; put it on a local disk',
   'deleted-storage':
-    "a restart loses this peer's data; run quorate backup, and restart one replica at a time on an empty directory",
+    'this peer cannot vote, and a restart loses its data; run quorate backup, and restart one replica at a time on an empty directory',
   'adopt-left-set': 'a start from an old copy could lose writes; remove adopt or QUORATE_ADOPT',
   'swallowed-sigterm':
     'SIGTERM does not arrive, and each deploy cuts jobs off; start Node directly, or with exec',

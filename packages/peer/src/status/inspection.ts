@@ -110,7 +110,7 @@ export interface InspectionSources {
 /** Builds the document that `peer.inspect()` returns. */
 export function inspect(sources: InspectionSources): Inspection {
   const { host, status, session, clusterName } = sources
-  const { hasDiskSpace, marks } = status
+  const { storageLack, marks } = status
   const { membership, election, state, clusterId, watches, settings } = host.cluster
   const { isAvailable, voters, missing } = status.quorum
   const { lifelines } = host.cluster
@@ -147,7 +147,7 @@ export function inspect(sources: InspectionSources): Inspection {
     },
     watches: watches.size,
     sessions: state.sessions.size,
-    storage: host.isDurable ? (hasDiskSpace ? 'disk' : 'disk-full') : 'memory',
+    storage: host.isDurable ? (storageLack ? 'disk-full' : 'disk') : 'memory',
     session: { id: session.id, status: session.status },
     members: membership.members().map(({ id, name, address, status, incarnation }) => ({
       id,

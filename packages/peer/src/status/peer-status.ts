@@ -13,7 +13,8 @@ export class PeerStatus {
   stopping: Promise<void> | undefined
   /** Whether the host has stopped. From then on the peer holds nothing. */
   hasEnded = false
-  hasDiskSpace = true
+  /** Why the storage cannot write, while it cannot. */
+  storageLack: Error | undefined
   /** The election timeout, while it exceeds the usual one. */
   longTimeoutMs: number | undefined
   /** Counters since the start. */

@@ -27,7 +27,6 @@ async function deploy(size, changesOf = () => ({}), voters = size) {
       readMachine: async () => member.name,
       checksAtStart: [],
       checkPod: async () => [],
-      findLostFiles: async () => undefined,
       ...changesOf(member),
     },
   })
@@ -149,18 +148,15 @@ describe('a cluster that looks for risks', function () {
   })
 
   it('goes on, and stops, beside checks that hang or fail', async () => {
-    let looks = 0
     const fail = () => Promise.reject(new Error('no /proc'))
-    const findLostFiles = () => ++looks && never()
     const changes = {
-      findLostFiles,
       readMachine: fail,
       checksAtStart: [never, fail],
       checkPod: fail,
     }
     const { cluster, told, peers } = await deploy(1, () => changes)
     await cluster.run(150_000)
-    assert.deepEqual([told, looks], [['one-voter'], 1])
+    assert.deepEqual(told, ['one-voter'])
     await settled(cluster, peers[0].stop())
   })
 })

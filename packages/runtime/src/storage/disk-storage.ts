@@ -2,13 +2,15 @@
  * The storage port on disk. Each write is one batch, which is durable before the write completes.
  * Nothing is written after a failed write, because only reopening the store shows how much of it
  * reached the disk. If the cause was a lack of disk space, the store is reopened once there is
- * space. After any other failure the peer must stop.
+ * space. While files of the directory are lost, writes wait in the same way, because the peer's
+ * memory may hold the only copy. After any other failure the peer must stop.
  *
  * A `set-aside` record starts a batch of its own, which is written only once the copy is durable.
  */
 
 import { assert, type Storage, type StorageRecord } from '@quorate/kernel'
 import { clearTimeout, delay, setImmediate, setTimeout } from '../time/real-time.ts'
+import { LossWatch, type LossWatchOptions } from './directory/loss-watch.ts'
 import { identityName } from './identity.ts'
 import type { BatchBuilder, Operation } from './records/batch-builder.ts'
 import { isOutOfResources, reasonOf, stalledWriteError, storageError } from './storage-error.ts'
@@ -47,6 +49,7 @@ export interface DiskStorageOptions {
   /** A batch that takes longer is reported as stalled. @default 5000 */
   readonly hungMs?: number
   readonly isAdopted?: boolean | undefined
+  readonly losses?: LossWatchOptions
 }
 
 export class DiskStorage implements Storage {
@@ -57,7 +60,10 @@ export class DiskStorage implements Storage {
   readonly #closing = new AbortController()
   #last: Promise<void> = Promise.resolve()
   #failure: Error | undefined
-  #report: ((lack: Error | undefined) => void) | undefined
+  #watcher: ((lack: Error | undefined) => void) | undefined
+  #losses: LossWatch | undefined
+  /** Why the current write waits, apart from lost files. */
+  #lack: Error | undefined
 
   constructor(options: DiskStorageOptions) {
     this.#options = options
@@ -66,7 +72,12 @@ export class DiskStorage implements Storage {
   }
 
   watch(report: (lack: Error | undefined) => void): void {
-    this.#report = report
+    const { losses, directory } = this.#options
+    this.#watcher = report
+    const what = 'or some of its files were deleted, moved or replaced while in use'
+    const onChange = () =>
+      this.#watcher?.(this.#losses?.isLost ? storageError('deleted', directory, what) : this.#lack)
+    this.#losses ??= losses && new LossWatch(losses, this.#closing.signal, onChange)
   }
 
   write(records: readonly StorageRecord[], done: (error?: Error) => void): void {
@@ -125,6 +136,7 @@ export class DiskStorage implements Storage {
   async #commit(operations: readonly Operation[], sequence: number): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure
     const { batch, reopen } = this.#options
+    if (this.#losses?.isLost) await this.#awaitFiles()
     // A peer with a stalled write does not lead or vote, so this wait has a limit of its own.
     const compaction = this.#options.compaction?.()
     if (compaction !== undefined) await this.#watched(() => compaction, compactionPatience)
@@ -142,6 +154,7 @@ export class DiskStorage implements Storage {
 
   async #copy(cluster: string): Promise<void> {
     if (this.#failure !== undefined) throw this.#failure
+    if (this.#losses?.isLost) await this.#awaitFiles()
     const attempt = async () => {
       const { copy } = this.#options
       assert(copy !== undefined, 'data is never removed without a copy')
@@ -157,7 +170,7 @@ export class DiskStorage implements Storage {
     let isOver = false
     let isReported = false
     const report = (isPoolFull: boolean) => {
-      if (isOver || this.#report === undefined) return
+      if (isOver || this.#watcher === undefined) return
       isReported = true
       this.#report(stalledWriteError(directory, hungMs, isPoolFull))
     }
@@ -171,7 +184,7 @@ export class DiskStorage implements Storage {
     timer.unref()
     try {
       await write()
-      if (isReported) this.#report?.(undefined)
+      if (isReported) this.#report(undefined)
     } finally {
       isOver = true
       clearTimeout(timer)
@@ -180,20 +193,42 @@ export class DiskStorage implements Storage {
 
   /** Retries a write until there is enough disk space. Rejects if it failed for another reason. */
   async #waitForSpace(first: unknown, retry: () => Promise<void>): Promise<void> {
-    if (this.#report === undefined || !isOutOfResources(first)) throw this.#failed(first)
+    if (this.#watcher === undefined) throw this.#failed(first)
+    await this.#failUnlessFull(first)
     const { directory } = this.#options
     const what = `is out of space (${reasonOf(first)})`
-    this.#report?.(storageError('no-space', directory, what, first))
+    this.#report(storageError('no-space', directory, what, first))
     for (let waitMs = minWaitMs; ; waitMs = Math.min(2 * waitMs, maxWaitMs)) {
       try {
         await delay(waitMs, undefined, { signal: this.#closing.signal })
+        await this.#losses?.whole()
         await retry()
         break
       } catch (error) {
-        if (!isOutOfResources(error)) throw this.#failed(error)
+        await this.#failUnlessFull(error)
       }
     }
-    this.#report?.(undefined)
+    this.#report(undefined)
+  }
+
+  /** LevelDB fails when it needs a file in a deleted folder, which must not stop the peer. */
+  async #failUnlessFull(error: unknown): Promise<void> {
+    if (isOutOfResources(error)) return
+    const losses = this.#closing.signal.aborted ? undefined : this.#losses
+    if (losses !== undefined) await this.#watched(() => losses.look())
+    await this.#awaitFiles()
+    throw this.#failed(error)
+  }
+
+  async #awaitFiles(): Promise<void> {
+    await this.#losses?.whole().catch((closed: unknown) => {
+      throw this.#failed(closed)
+    })
+  }
+
+  #report(lack: Error | undefined): void {
+    this.#lack = lack
+    if (!this.#losses?.isLost) this.#watcher?.(lack)
   }
 
   #failed(error: unknown): Error {

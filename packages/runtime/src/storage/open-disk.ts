@@ -21,6 +21,7 @@ import {
 } from './directory/high-water-mark.ts'
 import { openHintFile } from './directory/hint-file.ts'
 import { createStamp, readLocation, removeOldStamps } from './directory/location.ts'
+import { lostFilesOf } from './directory/lost-files.ts'
 import { DiskStorage } from './disk-storage.ts'
 import {
   decodeIdentity,
@@ -46,6 +47,8 @@ export interface DiskOptions {
   readonly adopt?: boolean | undefined
   /** Receives the warnings that data was set aside, or that the journal has failed or outlasts a stop. */
   readonly warn?: ((error: Error) => void) | undefined
+  /** The time between two looks for lost files. @default 2500 */
+  readonly lookEveryMs?: number | undefined
 }
 
 export interface Disk {
@@ -168,10 +171,12 @@ async function start(
   })
   const stamp = environment.hasBirthTimes ? undefined : await createStamp(directory)
   const hints = await openHintFile(directory, identity.isCopy === true)
+  const lostFiles = await lostFilesOf(directory, () => store.journalId)
   const follower = await HighWaterMark.open(draft, storeId)
   const storage = new DiskStorage({
     directory,
     hints,
+    losses: { isAnyLost: lostFiles.isAnyLost, lookEveryMs: options.lookEveryMs },
     isAdopted: identity.isCopy,
     builder: loaded?.builder ?? BatchBuilder.empty(storeId),
     batch: (operations) => store.batch(operations),
@@ -197,7 +202,7 @@ async function start(
     // Errors on close do not affect the writes that were already acknowledged.
     await follower.sync().catch(() => {})
     await follower.close().catch(() => {})
-    await store.close().catch(() => {})
+    await store.close(await lostFiles.isReplaced()).catch(() => {})
     await hints.close()
     await release()
   }

@@ -19,6 +19,8 @@ export type StorageProblem =
   | 'no-space'
   /** A write is taking far too long, and the peer is waiting for it. */
   | 'no-answer'
+  /** Its files are gone, and writes wait. */
+  | 'deleted'
 
 /** On an empty directory, that option starts a second cluster. */
 const removeExpect = 'remove any `bootstrap: { expect: 1 }` if the cluster has other peers'
@@ -34,6 +36,7 @@ const advice = {
   'no-space':
     'free some disk space: pending writes then complete, and meanwhile the peer reads and does not vote; if the directory has a folder set-aside, delete the copies there that you no longer need',
   'no-answer': 'check that disk: meanwhile the peer reads and does not vote',
+  deleted: `the peer reads and does not vote, and a restart loses its data; first save the keys with quorate backup, then ${removeExpect} and restart one replica at a time on an empty directory`,
   'write-failed': 'the peer has stopped: fix the cause and start it again on the same directory',
 } satisfies Record<StorageProblem, string>
 

@@ -125,6 +125,10 @@ export class DiskStore {
     return this.#reclaimer.blockingStep
   }
 
+  get journalId(): string | undefined {
+    return this.#journal.fileId
+  }
+
   async batch(operations: readonly Operation[]): Promise<void> {
     await this.#journal.write(operations)
     this.#checksum = lastChecksumOf(operations)
@@ -173,9 +177,10 @@ export class DiskStore {
     this.#journal.warnIfLeft('a write has stalled')
   }
 
-  async close(): Promise<void> {
+  /** `isReplaced`: the path leads to another directory, whose files must stay as they are. */
+  async close(isReplaced = false): Promise<void> {
     this.#reclaimer.stop()
-    await this.#journal.close()
+    await this.#journal.close(isReplaced)
     try {
       await this.#database.close()
     } finally {

@@ -20,12 +20,17 @@ export function checkStore({ latest, largestFolders = [] }: Examination): Findin
 export function checkDisks({ peers }: Examination): Finding[] {
   return peers
     .filter(({ tags, report }) => tags.isFull || report?.storage === 'disk-full')
-    .map(({ peer }) => ({
-      peers: [peer],
-      problem: `the disk of ${peer.name} is full or stalled, so that peer stores nothing and cannot vote`,
-      remedy:
-        'free at least 4 MiB more than its pending writes need, without deleting anything in its directory but old copies in set-aside; it resumes by itself',
-    }))
+    .map(({ peer, report }) => {
+      const deleted = report?.risks?.find(({ name }) => name === 'deleted-storage')
+      const cause = deleted ? 'has lost its files' : 'is full or stalled'
+      return {
+        peers: [peer],
+        problem: `the disk of ${peer.name} ${cause}, so that peer stores nothing and cannot vote`,
+        remedy:
+          deleted?.remedy ??
+          'free at least 4 MiB more than its pending writes need, without deleting anything in its directory but old copies in set-aside; it resumes by itself',
+      }
+    })
 }
 
 export function checkRestore({ restore }: Examination): Finding[] {

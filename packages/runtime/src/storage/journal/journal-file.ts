@@ -12,6 +12,7 @@ import { type FileHandle, open, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { asOwnRequest } from '../../exit/own-requests.ts'
 import { syncDirectory } from '../directory/directory.ts'
+import { fileIdOf } from '../directory/file-id.ts'
 import type { Operation, Put } from '../records/batch-builder.ts'
 import { readKey, readRun, runKeyBytes } from '../records/records.ts'
 import { honoursSyncedWrites } from './file-systems.ts'
@@ -43,11 +44,13 @@ export function fitsInBlock(operation: Operation | undefined): operation is Put 
 }
 
 export class JournalFile {
+  readonly id: string
   readonly #handle: FileHandle
   readonly #block = alignedBuffer(blockBytes)
   #lastWrite: Promise<void> | undefined
 
-  private constructor(handle: FileHandle) {
+  private constructor(handle: FileHandle, id: string) {
+    this.id = id
     this.#handle = handle
   }
 
@@ -76,7 +79,7 @@ export class JournalFile {
     const handle = await open(join(location, journalName), flags, 0o600)
     try {
       await writeWhole(handle, alignedBuffer(blockCount * blockBytes), 0)
-      const file = new JournalFile(handle)
+      const file = new JournalFile(handle, await fileIdOf(join(location, journalName)))
       // A disk whose sectors are larger than a block accepts the whole file, but refuses this write.
       await writeWhole(handle, file.#block, blockBytes)
       await syncDirectory(location)

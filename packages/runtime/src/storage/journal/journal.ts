@@ -53,6 +53,11 @@ export class Journal {
     return this.#pending
   }
 
+  /** The id of the journal's file, while it is in use. */
+  get fileId(): string | undefined {
+    return this.#file?.id
+  }
+
   /** Takes the runs that were found after a crash. The next batch, which must have a meta record, stores them. */
   recover(runs: readonly Put[]): void {
     this.#pending = [...runs]
@@ -70,10 +75,11 @@ export class Journal {
   }
 
   /** Leaves a directory without a journal, or warns that the database cannot be written. Never rejects. */
-  async close(): Promise<void> {
+  async close(isReplaced = false): Promise<void> {
     this.#isClosed = true
     await this.#closeFile()
-    if (this.#meta === undefined) return
+    // The journal in a copy of the directory has writes that its database lacks.
+    if (this.#meta === undefined || isReplaced) return
     if (this.#isMarked && this.#failure === undefined) await this.#checkpoint([]).catch(() => {})
     if (this.#failure === undefined) {
       // Without the mark, every release ignores a file that stays.
