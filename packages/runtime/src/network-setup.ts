@@ -1,6 +1,7 @@
 /** Resolves the options into a transport, keys, discovery sources and an address to advertise. */
 import { formatAddress, parseAddress } from '@quorate/kernel'
 import { Keyring } from './auth/keyring.ts'
+import { userKey } from './auth/user-key.ts'
 import { realClock } from './clock.ts'
 import { zeroCounters } from './counters.ts'
 import { type DiscoverySources, resolveSources } from './discovery/options.ts'
@@ -57,7 +58,7 @@ export async function networkSetup(checked: PortsOptions): Promise<NetworkSetup>
     isForwarded: isForwarded(resolved, interfaces),
     counters,
     warn,
-    keyring: secret === undefined ? undefined : new Keyring(cluster, secret),
+    keyring: new Keyring(cluster, secret ?? (await userKey()), secret === undefined),
     notices: new ThrottledWarnings(realClock.now, warn('admission')),
     watchedLines: resolved.hasLifelines ? new WatchedLines() : undefined,
   }

@@ -37,8 +37,7 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
     ports.damage = damage
     await ports.pods?.check()
     const { pods, address } = ports
-    const { foreignPeers } = ports.probes
-    const listed = { pods, cluster, address, sources, foreignPeers, warn: warn('discovery') }
+    const listed = { pods, cluster, address, sources, warn: warn('discovery') }
     ports.list = list && (await ListPort.open({ ...list, ...listed }))
     return ports
   } catch (error) {

@@ -18,7 +18,6 @@ import {
   type Stored,
   seededRandom,
 } from '@quorate/kernel'
-import { noSecretError } from './auth/keyring.ts'
 import { realClock } from './clock.ts'
 import type { Counters } from './counters.ts'
 import type { BoundDatagrams } from './datagrams/datagrams.ts'
@@ -181,10 +180,8 @@ export class SocketPorts implements RuntimePorts {
 
   rotateSecret(secrets: Secrets): void {
     const { keyring } = this.#setup
-    if (keyring === undefined) throw noSecretError()
     const { encryption } = keyring
     keyring.rotate(secrets)
-    this.probes.foreignPeers?.onRotated()
     if (keyring.encryption !== encryption) this.streams.renew()
     this.#sockets.expel()
   }
@@ -209,7 +206,6 @@ export class SocketPorts implements RuntimePorts {
   async #closeAll(): Promise<void> {
     this.#setup.advertisedName?.close()
     this.probes.authProber.close()
-    this.probes.foreignPeers?.close()
     this.prober?.close()
     const following = [this.#stopFollowing?.(), this.lan?.stop()]
     await Promise.all([...following, this.#discovery.close(), this.#sockets.close()])
@@ -274,7 +270,7 @@ export class SocketPorts implements RuntimePorts {
 
   #makeNetworkSearch(): NetworkSearch | undefined {
     const { options, sources, parts, keyring, counters } = this.#setup
-    if (options.onLan === undefined || keyring === undefined) return undefined
+    if (options.onLan === undefined) return undefined
     return new NetworkSearch({
       ...options.onLan,
       cluster: options.cluster,
@@ -296,7 +292,6 @@ export class SocketPorts implements RuntimePorts {
       clock: this.clock,
       // The end of an old link must not be taken for the end of the link that has replaced it.
       handle: (input) => (this.#sockets === sockets ? this.#handle(input) : undefined),
-      onAdmitted: (peer) => this.probes.foreignPeers?.onAdmitted(peer),
     })
     return sockets
   }
@@ -321,7 +316,7 @@ export class SocketPorts implements RuntimePorts {
       },
       lookingUp: (isOver) => this.#handle({ type: 'looking-up', isOver }),
       hasList: options.list !== undefined,
-      hasSecret: keyring !== undefined,
+      hasSecret: !keyring.isUserKey,
       isOnLan: this.isOnLan,
       isAlone,
       tcpOnlyPeer: () => {

@@ -1,7 +1,7 @@
 /** A peer's datagrams, links and pubsub at one address. A change of address replaces them all. */
 
 import type { PrivateKey } from '@libp2p/interface'
-import { type Clock, type NetworkInput, type PeerId, parseAddress } from '@quorate/kernel'
+import { type Clock, type NetworkInput, parseAddress } from '@quorate/kernel'
 import { Authenticator } from './auth/authenticator.ts'
 import { MessageCipher } from './auth/encryption.ts'
 import type { Keyring } from './auth/keyring.ts'
@@ -28,7 +28,7 @@ export interface SocketsSetup {
   readonly transport: Transport
   readonly counters: Counters
   readonly warn: (source: RuntimeWarning['source']) => (error: Error) => void
-  readonly keyring: Keyring | undefined
+  readonly keyring: Keyring
   readonly notices: ThrottledWarnings
   /** Only with lifelines. */
   readonly watchedLines?: WatchedLines | undefined
@@ -43,7 +43,6 @@ export interface BoundSockets {
 interface SocketsOptions extends SocketsSetup, BoundSockets {
   readonly clock: Clock
   readonly handle: (input: NetworkInput) => void
-  readonly onAdmitted: (peer: PeerId) => void
 }
 
 export class Sockets {
@@ -57,7 +56,7 @@ export class Sockets {
 
   constructor(setup: SocketsOptions) {
     const { parts, options, transport, counters, keyring, notices, clock } = setup
-    const { node, pendingConnections, handle, onAdmitted } = setup
+    const { node, pendingConnections, handle } = setup
     const { cluster, trustedSubnets } = options
     const { dial } = node
     const self = node.libp2p.peerId.toString()
@@ -78,7 +77,6 @@ export class Sockets {
       counters,
       notices,
       handle,
-      onAdmitted,
     })
     this.#inbound = new InboundStreams({ authenticator, pendingConnections, counters, handle })
     this.gossip =
@@ -129,13 +127,12 @@ export class Sockets {
   }
 }
 
-/** Returns undefined in a cluster without a secret, where nothing is encrypted. */
 function cipherFor(
   purpose: 'datagrams' | 'gossip',
   { cluster }: PortsOptions,
-  keyring: Keyring | undefined,
-): MessageCipher | undefined {
-  return keyring && new MessageCipher({ cluster, keyring, purpose, clock: realClock })
+  keyring: Keyring,
+): MessageCipher {
+  return new MessageCipher({ cluster, keyring, purpose, clock: realClock })
 }
 
 /** Binds the datagram port, then the stream port. With port 0, finds a port that both can use. */

@@ -30,18 +30,25 @@ onEachThread('two projects with one cluster name on one host', function (worker)
     return peer
   }
 
-  it('each have a cluster of their own, also after a restart', async () => {
-    const first = await start(mine)
-    const other = await start(theirs)
-    await other.state.set('/theirs', bytes('yes'))
-    await first.stop()
-    const again = await start(mine)
-    const second = await start(mine)
-    assert.equal(second.state.cursor.cluster, again.state.cursor.cluster)
-    assert.equal(await second.state.get('/theirs'), undefined)
-    assert.notEqual(await other.state.get('/theirs'), undefined)
-    assert.match(warnings.join('\n'), /has another secret.*counts as another project/)
-  })
+  for (const [what, first, second] of [
+    ['another secret', mine, theirs],
+    ['no secret', mine, undefined],
+    ['a secret beside none', undefined, theirs],
+  ]) {
+    it(`refuse a replica with ${what}, and the first cluster goes on`, async () => {
+      const owner = await start(first)
+      await assert.rejects(start(second), { code: 'ERR_QUORATE_NOT_ADMITTED' })
+      const refused = peers.at(-1)
+      // Longer than a session, after which a replica takes silent addresses to have no cluster.
+      await assert.rejects(
+        refused.state.set('/theirs', bytes('yes'), { signal: AbortSignal.timeout(6_000) }),
+      )
+      assert.equal(refused.leader, undefined)
+      await within('a write', owner.state.set('/mine', bytes('yes')))
+      const joiner = await start(first)
+      assert.notEqual(await joiner.state.get('/mine'), undefined)
+    })
+  }
 
   it("still refuse a peer with the wrong secret and without 'auto'", async () => {
     const { address } = await start(mine)

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { integerBelow, seededRandom } from '@quorate/kernel'
@@ -12,6 +13,8 @@ import {
 } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
+import { MessageCipher } from '../../../packages/runtime/src/auth/encryption.ts'
+import { Keyring } from '../../../packages/runtime/src/auth/keyring.ts'
 import { hostileLinks } from './hostile-links.ts'
 import { placeOf, randomBytes, send, variants } from './hostile-packets.ts'
 
@@ -23,15 +26,21 @@ describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
   let recorder: Socket
   const recorded: Uint8Array[] = []
   const deaths: string[] = []
+  // The test knows the secret, so that its datagrams reach the decoders.
+  const [cluster, secret] = [uniqueCluster('hostile'), randomUUID()]
+  const keyring = new Keyring(cluster, secret)
+  const clock = { now: () => performance.now() }
+  const cipher = new MessageCipher({ cluster, keyring, purpose: 'datagrams', clock })
 
   before(async () => {
     // A seed that never answers, so that its port records real datagrams from the cluster.
     recorder = createSocket('udp4').bind(0, '127.0.0.1')
     await once(recorder, 'listening')
-    recorder.on('message', (packet) => recorded.push(Uint8Array.from(packet)))
+    recorder.on('message', (packet) => recorded.push(cipher.open(packet)))
     const seeds = [`127.0.0.1:${recorder.address().port}`]
     peers = await bootstrapPeers(3, {
-      cluster: uniqueCluster('hostile'),
+      cluster,
+      secret,
       discovery: { seeds, lan: true },
     })
     for (const peer of peers) {
@@ -56,7 +65,7 @@ describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
       await peer.state.set(`/healthy/${i}`, bytes('yes'))
       assert.equal(text((await peer.state.get(`/healthy/${i}`))?.value), 'yes')
     }
-    // These datagrams are unauthenticated, so a forged one can make a member suspect for a while.
+    // A forged datagram can make a member suspect for a while.
     await until('all members are alive in every view', () =>
       peers.every((peer) => peers.every(({ id }) => peer.members.get(id)?.status === 'alive')),
     )
@@ -68,7 +77,11 @@ describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
     const before = dropped(peers)
     await unharmed(async ({ address }) => {
       for (let i = 0; i < 300; i++) {
-        await send(recorder, randomBytes(random, integerBelow(random, 1_500)), placeOf(address))
+        await send(
+          recorder,
+          cipher.seal(randomBytes(random, integerBelow(random, 1_500))),
+          placeOf(address),
+        )
       }
     })
     assert.ok(dropped(peers) > before, 'dropped datagrams are counted')
@@ -80,7 +93,8 @@ describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
       const place = placeOf(address)
       for (let i = 0; i < 300; i++) {
         const packet = recorded[integerBelow(random, recorded.length)] ?? new Uint8Array()
-        for (const variant of variants(random, packet)) await send(recorder, variant, place)
+        for (const variant of variants(random, packet))
+          await send(recorder, cipher.seal(variant), place)
       }
     })
   })

@@ -1,6 +1,7 @@
 /** The single package where Node restricts it: in a single executable, and under `--permission`. */
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
+import { randomUUID } from 'node:crypto'
 import { cpSync, mkdirSync, realpathSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { root } from '@quorate/tools/root.js'
@@ -72,7 +73,11 @@ describe('A restricted Node', function () {
 
     it("names the flag with which 'auto' works", async () => {
       const auto = (...flags: string[]) =>
-        run({ bootstrap: 'auto' }, `--allow-fs-read=${application.folder}`, ...flags)
+        run(
+          { bootstrap: 'auto', secret: randomUUID() },
+          `--allow-fs-read=${application.folder}`,
+          ...flags,
+        )
       const advice = /pass (--allow-fs-read=\/proc\S+),/
       assert.match(await auto(), advice)
       assert.equal(await auto(advice.exec(await auto())[1]), 'it ran\n')

@@ -24,7 +24,7 @@ import {
   refusalText,
   respondToHandshake,
 } from './handshake.ts'
-import type { Keyring, SecretKeys } from './keyring.ts'
+import type { Keyring } from './keyring.ts'
 import type { PendingConnections } from './pending-connections.ts'
 
 /** How a handshake ended. `failed` means that it broke off or timed out without an answer. */
@@ -51,12 +51,9 @@ function otherSecretError(text: string, reason: RefusalReason): Error {
   return new QuorateError('ERR_QUORATE_NOT_ADMITTED', `${text}; ${advice}`, { reason })
 }
 
-/** `foreign` is the identity of a peer that has refused every secret of this one. */
-export type SecretComparison = { readonly foreign: PeerId } | 'not-foreign' | 'unknown'
-
 export interface AuthenticatorOptions {
   readonly cluster: string
-  readonly keyring: Keyring | undefined
+  readonly keyring: Keyring
   readonly self: PeerId
   readonly allow: ReadonlySet<PeerId> | undefined
   readonly protocol: string
@@ -66,8 +63,6 @@ export interface AuthenticatorOptions {
   readonly counters: Counters
   readonly notices: ThrottledWarnings
   readonly handle: (input: NetworkInput) => void
-  /** Called when a peer has authenticated on an inbound stream. */
-  readonly onAdmitted?: (peer: PeerId) => void
 }
 
 export class Authenticator {
@@ -80,7 +75,7 @@ export class Authenticator {
   }
 
   /** Authenticates an outbound stream. Rejects if the handshake fails. */
-  async ask(stream: Stream, connection: Connection, proves?: SecretKeys): Promise<HandshakeResult> {
+  async ask(stream: Stream, connection: Connection): Promise<HandshakeResult> {
     const { cluster, keyring, self: initiator, allow, pendingConnections } = this.#options
     const responder = connection.remotePeer.toString()
     const admission = await initiateHandshake(stream, {
@@ -89,7 +84,6 @@ export class Authenticator {
       initiator,
       responder,
       allow,
-      proves,
     })
     pendingConnections.admittedBy(connection)
     return admission
@@ -101,15 +95,13 @@ export class Authenticator {
     const initiator = remotePeer.toString()
     const ends = { cluster, keyring, initiator, responder, allow }
     try {
-      const by = await respondToHandshake(stream, ends)
-      this.#options.onAdmitted?.(initiator)
-      return { by }
+      return { by: await respondToHandshake(stream, ends) }
     } catch (error) {
       if (error instanceof HandshakeRefused) {
         counters.inboundRefused++
         const { reason } = error
         const [, , host = '', , port = ''] = remoteAddr.toString().split('/')
-        const who = () => refusalText(reason, `a peer at ${host} (port ${port})`, cluster)
+        const who = () => refusalText(reason, `a peer at ${host} (port ${port})`, ends)
         const mismatch = () => otherSecretError(who(), reason)
         notices.report(reason, host, secretMismatches.has(reason) ? mismatch : who)
       }
@@ -119,16 +111,16 @@ export class Authenticator {
 
   /** Whether the secret that authenticated a stream is still accepted. */
   holds({ by }: Admitted): boolean {
-    return by === undefined || this.#options.keyring?.held.includes(by) === true
+    return this.#options.keyring.held.includes(by)
   }
 
   /** Reports a failure to open a stream to this address, if authentication caused it. */
   failed(address: Address, error: unknown): void {
     if (!(error instanceof HandshakeRefused)) return
-    const { cluster, counters, handle } = this.#options
+    const { counters, handle } = this.#options
     counters.admissionsFailed++
     const { reason, by } = error
-    const text = refusalText(reason, `the peer at ${address}`, cluster)
+    const text = refusalText(reason, `the peer at ${address}`, this.#options)
     handle({ type: 'not-admitted', address, by, reason, text })
   }
 
@@ -158,48 +150,6 @@ export class Authenticator {
       const isForeign = error instanceof Error && foreignErrors.has(error.name)
       return isForeign || error instanceof HandshakeRefused ? 'foreign' : 'failed'
     }
-  }
-
-  /**
-   * Checks whether the peer at an address has no secret in common with this one, and warns if so.
-   * During a rotation either of two secrets may be the common one, so it offers each. Never rejects.
-   */
-  async compareSecrets(address: Address): Promise<SecretComparison> {
-    const { keyring, cluster, notices } = this.#options
-    const target = this.#targetOf(address)
-    if (target === undefined) return 'unknown'
-    const held = keyring?.held
-    let refusal: { readonly peer: PeerId; readonly reason: RefusalReason } | undefined
-    for (const keys of held ?? [undefined]) {
-      const answer = await this.#offer(target, keys).catch(() => undefined)
-      if (answer === undefined) return 'unknown'
-      const { peer, reason } = answer
-      if (reason === undefined || !secretMismatches.has(reason)) return 'not-foreign'
-      if (refusal !== undefined && refusal.peer !== peer) return 'unknown'
-      refusal = { peer, reason }
-    }
-    if (refusal === undefined || keyring?.held !== held) return 'unknown'
-    const text = `${refusalText(refusal.reason, `the peer at ${address}`, cluster)}, so it counts as another project with a cluster of its own`
-    const { reason } = refusal
-    notices.report('another-project', address, () => otherSecretError(text, reason))
-    return { foreign: refusal.peer }
-  }
-
-  /** Proves one secret. Returns the other end, and the reason if it refused. */
-  #offer(
-    target: string,
-    keys: SecretKeys | undefined,
-  ): Promise<{ peer: PeerId; reason?: RefusalReason }> {
-    return this.#onOwnConnection(target, async (stream, connection) => {
-      const peer = connection.remotePeer.toString()
-      try {
-        await this.ask(stream, connection, keys)
-        return { peer }
-      } catch (error) {
-        if (error instanceof HandshakeRefused) return { peer, reason: error.reason }
-        throw error
-      }
-    })
   }
 
   #targetOf(address: Address): string | undefined {

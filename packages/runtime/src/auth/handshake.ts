@@ -1,10 +1,9 @@
 /**
  * The handshake that starts every stream, before any frame. Both sides prove that they know the
- * cluster's secret. Without a secret there are no proofs, and a peer accepts only peers that have
- * no secret either.
+ * cluster's secret. A peer that was given none proves the key of its user.
  *
  * ```text
- * initiator → responder   version, whether it has a secret, a fresh nonce
+ * initiator → responder   version, the kind of its secret, a fresh nonce
  * responder → initiator   a fresh nonce; or why it refuses
  * initiator → responder   HMAC(key, initiator, cluster, both nonces, both identities)
  * responder → initiator   HMAC(key, responder, cluster, both nonces, both identities); or a refusal
@@ -35,6 +34,10 @@ const nonceBytes = 32
 const proofBytes = 32
 const helloBytes = 2 + nonceBytes
 
+/** The kinds of secret. A peer of 0.10.0 sends 0 if it has none, and is refused. */
+const givenSecret = 1
+const keyOfUser = 2
+
 /** The responder's one-byte status codes. */
 const admitted = 0
 const wrongSecret = 1
@@ -47,7 +50,7 @@ const notListed = 6
 /**
  * Why authentication failed, from this peer's point of view:
  * - `wrong-secret`: the secrets differ.
- * - `other-has-none`, `other-needs-one`: only one of the two peers has a secret.
+ * - `other-has-none`, `other-needs-one`: only one of the two peers was given a secret.
  * - `other-version`: the releases are incompatible.
  * - `not-listed`, `other-not-listed`: one peer's allow list does not contain the other.
  */
@@ -71,14 +74,25 @@ export class HandshakeRefused extends Error {
   }
 }
 
+const fullRestart =
+  'take a backup, stop all peers, start them again, and restore the backup if the data was in memory'
+
 /** Describes a refusal. `who` is a phrase such as "the peer at 10.0.0.5:7400". */
-export function refusalText(reason: RefusalReason, who: string, cluster: string): string {
+export function refusalText(
+  reason: RefusalReason,
+  who: string,
+  { cluster, keyring }: Pick<Ends, 'cluster' | 'keyring'>,
+): string {
   const named = `${who}, of cluster ${JSON.stringify(cluster)},`
   switch (reason) {
     case 'wrong-secret':
-      return `${named} has another secret than this one`
+      return keyring.isUserKey
+        ? `${named} has another secret than this one, which uses the key in its user's home directory; run both as one user with one HOME, give both the same secret, or give each project its own cluster name`
+        : `${named} has another secret than this one`
     case 'other-has-none':
-      return `${named} was given no secret, and this one was`
+      return keyring.isUserKey
+        ? `${named} runs an earlier release without a secret; to upgrade, ${fullRestart}`
+        : `${named} was given no secret, and this one was; to add a secret, ${fullRestart}`
     case 'other-needs-one':
       return `${named} was given a secret, and this one was not`
     case 'other-version':
@@ -93,22 +107,19 @@ export function refusalText(reason: RefusalReason, who: string, cluster: string)
 /** The two ends of a stream, with the identities that Noise has verified. */
 export interface Ends {
   readonly cluster: string
-  /** Undefined if this peer has no secret. */
-  readonly keyring: Keyring | undefined
+  readonly keyring: Keyring
   readonly initiator: PeerId
   readonly responder: PeerId
   /** The allow list. If undefined, every peer that knows the secret is accepted. */
   readonly allow?: ReadonlySet<PeerId> | undefined
-  /** The secret that an initiator proves. @default the one that it encrypts with */
-  readonly proves?: SecretKeys | undefined
 }
 
 export interface HandshakeResult {
   /**
-   * The secret that both sides proved, or undefined in a cluster without one. It may have been
-   * rotated out already, because the other side can delay the handshake.
+   * The secret that both sides proved. It may have been rotated out already, because the other
+   * side can delay the handshake.
    */
-  readonly by: SecretKeys | undefined
+  readonly by: SecretKeys
   /** Whether the initiator accepts the secret that the responder encrypts with. */
   readonly isMutual: boolean
 }
@@ -119,7 +130,9 @@ export async function initiateHandshake(stream: Stream, ends: Ends): Promise<Han
   const exchange = new Exchange(stream)
   try {
     const nonce = randomBytes(nonceBytes)
-    exchange.send(Uint8Array.of(version, ends.keyring === undefined ? 0 : 1, ...nonce))
+    exchange.send(
+      Uint8Array.of(version, ends.keyring.isUserKey ? keyOfUser : givenSecret, ...nonce),
+    )
     return await onAnswer(exchange, ends, nonce)
   } finally {
     exchange.release()
@@ -133,13 +146,9 @@ async function onAnswer(
 ): Promise<HandshakeResult> {
   const answer = await takeCode(exchange)
   const { keyring } = ends
-  if (keyring === undefined) {
-    if (answer === admitted) return { by: undefined, isMutual: true }
-    throw refusalOf(answer)
-  }
   if (answer !== challenged) throw refusalOf(answer)
   const nonces = [nonce, await exchange.take(nonceBytes)]
-  const keys = ends.proves ?? keyring.encryption
+  const keys = keyring.encryption
   const key = keys.for('admission')
   exchange.send(proof(key, 'initiator', ends, nonces))
   const verdict = await takeCode(exchange)
@@ -157,33 +166,23 @@ async function onAnswer(
  * Runs the responder's side of the handshake, and resolves with the secret that the initiator
  * proved. On a refusal it sends the reason and rejects; the caller must then close the stream.
  */
-export async function respondToHandshake(
-  stream: Stream,
-  ends: Ends,
-): Promise<SecretKeys | undefined> {
+export async function respondToHandshake(stream: Stream, ends: Ends): Promise<SecretKeys> {
   const exchange = new Exchange(stream)
   try {
     const hello = await exchange.take(helloBytes)
     const { keyring } = ends
-    const hasSecret = hello[1] !== 0
+    const kind = keyring.isUserKey ? keyOfUser : givenSecret
     if (hello[0] !== version) throw refuse(exchange, otherVersion, 'other-version')
-    if (keyring === undefined && hasSecret) throw refuse(exchange, secretUnknown, 'other-needs-one')
-    if (keyring !== undefined && !hasSecret) throw refuse(exchange, secretNeeded, 'other-has-none')
-    if (keyring !== undefined) return await challenge(exchange, ends, keyring, hello.subarray(2))
-    checkListed(exchange, ends)
-    exchange.send(Uint8Array.of(admitted))
-    return undefined
+    if (hello[1] === kind) return await challenge(exchange, ends, hello.subarray(2))
+    if (hello[1] === givenSecret) throw refuse(exchange, secretUnknown, 'other-needs-one')
+    throw refuse(exchange, secretNeeded, 'other-has-none')
   } finally {
     exchange.release()
   }
 }
 
-async function challenge(
-  exchange: Exchange,
-  ends: Ends,
-  keyring: Keyring,
-  nonce: Uint8Array,
-): Promise<SecretKeys> {
+async function challenge(exchange: Exchange, ends: Ends, nonce: Uint8Array): Promise<SecretKeys> {
+  const { keyring } = ends
   const nonces = [nonce, randomBytes(nonceBytes)] as const
   exchange.send(Uint8Array.of(challenged, ...nonces[1]))
   const given = await exchange.take(proofBytes)

@@ -38,11 +38,14 @@ export class SecretKeys {
 }
 
 export class Keyring {
+  /** Whether the peer was given no secret, and holds the key of its user. */
+  readonly isUserKey: boolean
   readonly #cluster: string
   #held: readonly SecretKeys[]
 
   /** @throws QuorateError ERR_QUORATE_OPTION, without the secret in it. */
-  constructor(cluster: string, secrets: Secrets) {
+  constructor(cluster: string, secrets: Secrets, isUserKey = false) {
+    this.isUserKey = isUserKey
     this.#cluster = cluster
     this.#held = readSecrets(secrets).map((secret) => new SecretKeys(cluster, secret))
   }
@@ -63,6 +66,7 @@ export class Keyring {
    * @throws QuorateError ERR_QUORATE_OPTION; the secrets are then unchanged.
    */
   rotate(secrets: Secrets): void {
+    if (this.isUserKey) throw noSecretError()
     const next = readSecrets(secrets)
     const find = (secret: KeyObject) => this.#held.find((keys) => keys.isOf(secret))
     if (next[0] === undefined || find(next[0]) === undefined) {
@@ -88,7 +92,7 @@ export function rotationRule(
   }
 }
 
-export function noSecretError(): Error {
+function noSecretError(): Error {
   return optionError('secret', hidden, 'set when the peer starts, or it cannot be rotated')
 }
 

@@ -13,7 +13,7 @@ import {
   type NetworkInput,
   parseAddress,
 } from '@quorate/kernel'
-import { type DecryptFailure, isEncrypted, type MessageCipher } from '../auth/encryption.ts'
+import type { DecryptFailure, MessageCipher } from '../auth/encryption.ts'
 import type { Counters } from '../counters.ts'
 import { bindAtOnce, udpSocket } from './udp-socket.ts'
 
@@ -31,14 +31,12 @@ const maxParsedAddresses = 4_096
 const maxHeard = 4_096
 
 /** How a sender's secret configuration differs from this peer's. */
-export type Mismatch = 'unencrypted' | 'encrypted' | 'unopened'
+export type Mismatch = 'unencrypted' | 'unopened'
 
 export function mismatchText(mismatch: Mismatch, from: Address): string {
   switch (mismatch) {
     case 'unencrypted':
-      return `a datagram from ${from} is not encrypted: a peer there was given no secret, and this one was`
-    case 'encrypted':
-      return `a datagram from ${from} is encrypted: a peer there was given a secret, and this one was not`
+      return `a datagram from ${from} is not encrypted: a peer there may run an earlier release without a secret`
     case 'unopened':
       return `a datagram from ${from} cannot be decrypted: it was encrypted with another secret`
   }
@@ -55,8 +53,7 @@ interface DatagramOptions {
   readonly host: string
   readonly port: number
   readonly counters: Counters
-  /** Undefined if the cluster has no secret. */
-  readonly cipher: MessageCipher | undefined
+  readonly cipher: MessageCipher
   readonly warn: (error: Error) => void
   readonly mismatched: (mismatch: Mismatch, from: Address) => void
 }
@@ -94,7 +91,7 @@ export class BoundDatagrams implements Datagrams {
   readonly #host: string
   readonly #family: 4 | 6
   readonly #counters: Counters
-  readonly #cipher: MessageCipher | undefined
+  readonly #cipher: MessageCipher
   readonly #mismatched: DatagramOptions['mismatched']
   readonly #heard = new Set<Address>()
   #hasHeard = false
@@ -154,12 +151,6 @@ export class BoundDatagrams implements Datagrams {
 
   /** Returns the message in a packet, or undefined if the packet must be dropped. */
   #open(packet: Uint8Array, from: Address): Uint8Array | undefined {
-    if (this.#cipher === undefined) {
-      if (!isEncrypted(packet)) return packet
-      this.#counters.datagramsMismatched++
-      this.#mismatched('encrypted', from)
-      return undefined
-    }
     const opened = this.#cipher.open(packet, from)
     if (typeof opened !== 'string') return opened
     this.#counters[failureCounters[opened]]++
@@ -185,8 +176,8 @@ export class BoundDatagrams implements Datagrams {
       this.#counters.datagramSendErrors++
       return
     }
-    const packet = this.#cipher?.seal(bytes) ?? bytes
-    this.#cipher?.expect(to)
+    const packet = this.#cipher.seal(bytes)
+    this.#cipher.expect(to)
     this.#counters.datagramsOut++
     this.#counters.datagramBytesOut += packet.byteLength
     try {

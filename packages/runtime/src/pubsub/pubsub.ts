@@ -33,8 +33,7 @@ const forgetEveryMs = 5_000
 export interface GossipPortOptions {
   readonly node: Node
   readonly cluster: string
-  /** Undefined if the cluster has no secret. */
-  readonly cipher: MessageCipher | undefined
+  readonly cipher: MessageCipher
   /** Whether the connection carries the link of an authenticated peer. */
   readonly isAdmitted: (connection: Connection) => boolean
   readonly counters: Counters
@@ -49,7 +48,7 @@ type GossipSub = ReturnType<ReturnType<typeof gossipsub>> & {
 export class GossipPort implements Gossip {
   readonly #counters: Counters
   readonly #topic: string
-  readonly #cipher: MessageCipher | undefined
+  readonly #cipher: MessageCipher
   readonly #handle: GossipPortOptions['handle']
   readonly #peers: GossipPeers
   readonly #gossipsub: GossipSub
@@ -127,10 +126,7 @@ export class GossipPort implements Gossip {
   }
 
   #take(from: PeerId, data: Uint8Array): void {
-    // Protocol machines need a plain Uint8Array: its `slice` copies, while a Buffer's shares
-    // memory.
-    const plain = new Uint8Array(data.buffer, data.byteOffset, data.byteLength)
-    const bytes = this.#cipher?.open(data) ?? plain
+    const bytes = this.#cipher.open(data)
     if (typeof bytes === 'string') {
       this.#counters.gossipUnopened++
       return
@@ -156,7 +152,7 @@ export class GossipPort implements Gossip {
     for (let bytes = this.#waiting.shift(); bytes !== undefined; bytes = this.#waiting.shift()) {
       try {
         // Encrypt last, so that a message queued during a rotation uses the new secret.
-        const data = this.#cipher?.seal(bytes) ?? bytes
+        const data = this.#cipher.seal(bytes)
         await this.#gossipsub.publish(this.#topic, data)
         this.#counters.gossipOut++
         this.#counters.gossipBytesOut += data.byteLength

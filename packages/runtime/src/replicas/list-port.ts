@@ -19,7 +19,6 @@ import { isLoopback } from '../net/addresses.ts'
 import { dateNow } from '../time/real-time.ts'
 import { OngoingWarning } from '../warnings.ts'
 import { readExternalList } from './external-list.ts'
-import type { ForeignPeers } from './foreign-peers.ts'
 import { byRole, type HostRegistry, registerOnHost } from './host-registry.ts'
 
 /** Readings overlap, so that one slow lookup does not hold up the later ones. */
@@ -39,8 +38,6 @@ export interface ListPortOptions {
   readonly isLagAssumed?: boolean | undefined
   readonly sources: DiscoverySources
   readonly pods?: PodList | undefined
-  /** Takes other projects out of the list of a host. */
-  readonly foreignPeers?: Pick<ForeignPeers, 'without'> | undefined
   readonly warn: (error: Error) => void
 }
 
@@ -137,7 +134,7 @@ export class ListPort implements ReplicaList {
       const listed =
         this.#registry === undefined
           ? await withPods(pods, readExternalList({ ...external, onName }))
-          : await this.#readHost(this.#registry)
+          : byRole(await this.#registry.entries())
       this.#problem.clear()
       this.#deliver({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
@@ -159,10 +156,5 @@ export class ListPort implements ReplicaList {
   #deliver(reading: ListReading): void {
     if (reading.startedAt >= (this.#latest?.startedAt ?? reading.startedAt)) this.#latest = reading
     this.#handle?.(reading)
-  }
-
-  async #readHost(registry: HostRegistry): Promise<ReturnType<typeof byRole>> {
-    const entries = await registry.entries()
-    return byRole(this.#options.foreignPeers?.without(entries) ?? entries)
   }
 }

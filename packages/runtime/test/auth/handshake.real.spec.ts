@@ -186,29 +186,15 @@ onEachTransport('authentication', function (world) {
     assert.deepEqual([a.ports.counters.knocks, b.ports.counters.inboundStreams], [0, 0])
   })
 
-  for (const [what, mine, theirs, reported] of [
-    [
-      'encrypted',
-      undefined,
-      secret,
-      /is encrypted: a peer there was given a secret, and this one was not/,
-    ],
-    [
-      'plain',
-      secret,
-      undefined,
-      /is not encrypted: a peer there was given no secret, and this one was/,
-    ],
-  ] as const) {
-    it(`drops unexpected ${what} datagrams and warns once`, async () => {
-      const [a, b] = [await warned({ secret: mine }), await record({ secret: theirs })]
-      for (let i = 0; i < 20; i++) b.ports.datagrams.send(a.ports.address, bytes(8, i))
-      await until('all have arrived', () => a.ports.counters.datagramsMismatched === 20)
-      assert.equal(a.warnings.length, 1)
-      assert.match(a.warnings[0] ?? '', reported)
-      assert.deepEqual(a.inputs, [])
-    })
-  }
+  it('tells a peer of 0.10.0 without a secret that it needs one, and names the steps', async () => {
+    const b = await warned({})
+    const client = await newOutsider()
+    const stream = await (await client.dial(b.ports.address)).newStream([protocol])
+    stream.send(Uint8Array.of(1, 0, ...new Uint8Array(32)))
+    await until('the peer warns', () => b.warnings.length > 0)
+    assert.match(b.warnings[0] ?? '', /earlier release without a secret.*take a backup, stop all/)
+    assert.deepEqual(b.inputs, [])
+  })
 
   it('offers no other protocol to an unauthenticated peer', async () => {
     const b = await record({ secret })

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { createSocket } from 'node:dgram'
 import { integerBelow, parseAddress, seededRandom } from '@quorate/kernel'
 import { skipOn } from '@quorate/kernel/skip-on'
+import { encryptionOverheadBytes } from '../../src/auth/encryption.ts'
 import { until } from '../support/until.ts'
 import { bytes, closeAll, record } from '../support/world.ts'
 
@@ -32,7 +33,7 @@ describe('datagrams', () => {
     // A Buffer would share its memory on slice.
     assert.equal(Object.getPrototypeOf(b.of('datagram')[0]?.bytes), Uint8Array.prototype)
     assert.equal(a.ports.counters.datagramsOut, 2)
-    assert.equal(b.ports.counters.datagramBytesIn, 1_353)
+    assert.equal(b.ports.counters.datagramBytesIn, 1_353 + 2 * encryptionOverheadBytes)
   })
 
   it('cross between addresses of 127.0.0.0/8', async function () {
@@ -74,14 +75,16 @@ describe('datagrams', () => {
 
   it('that are too short or too long are dropped and counted', async () => {
     const a = await record()
-    await sendRaw(a.ports.address, [bytes(), bytes(0), new Uint8Array(1_401), bytes(1, 2)])
+    await sendRaw(a.ports.address, [bytes(), bytes(0), new Uint8Array(1_401)])
+    a.ports.datagrams.send(a.ports.address, bytes(1, 2))
     assert.deepEqual((await a.nth('datagram')).bytes, bytes(1, 2))
     assert.equal(a.of('datagram').length, 1)
     assert.equal(a.ports.counters.datagramsDropped, 3)
   })
 
-  it('of random bytes are delivered unchanged', async () => {
-    const a = await record()
+  it('of random bytes are dropped unless they are encrypted, and cause one warning', async () => {
+    const warnings = []
+    const a = await record({ warn: ({ error }) => warnings.push(error.message) })
     const random = seededRandom(3)
     const packets = Array.from({ length: 100 }, () =>
       Uint8Array.from({ length: 2 + integerBelow(random, 1_300) }, () => integerBelow(random, 256)),
@@ -89,11 +92,9 @@ describe('datagrams', () => {
     // A packet with the version byte first would be treated as encrypted.
     for (const packet of packets) packet[0] = 8
     await sendRaw(a.ports.address, packets)
-    await until('all arrived', () => a.of('datagram').length === packets.length)
-    assert.deepEqual(
-      a.of('datagram').map((input) => input.bytes),
-      packets,
-    )
+    await until('all arrived', () => a.ports.counters.datagramsMismatched === packets.length)
+    assert.deepEqual(a.inputs, [])
+    assert.match(warnings.join('\n'), /^a datagram from \S+ is not encrypted[^\n]*$/)
   })
 
   it("forged with a known sender's salt are rate-limited, while real ones and replies arrive", async () => {

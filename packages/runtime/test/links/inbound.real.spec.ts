@@ -6,6 +6,7 @@ import { initiateHandshake } from '../../src/auth/handshake.ts'
 import { frameProtocol } from '../../src/net/cluster-tag.ts'
 import { onEachTransport, type World } from '../support/each-transport.ts'
 import { until } from '../support/until.ts'
+import { userKeyring } from '../support/user-keyring.ts'
 import { bytes, closeAll, link, type Recorded, record } from '../support/world.ts'
 
 const protocol = frameProtocol('test')
@@ -28,7 +29,7 @@ async function outsiderTo(address: Address, world: World) {
     const connection = await dial()
     const stream = await connection.newStream([protocol])
     const responder = connection.remotePeer.toString()
-    const keyring = undefined
+    const keyring = await userKeyring('test')
     await initiateHandshake(stream, { cluster: 'test', keyring, initiator: id, responder })
     return stream
   }

@@ -2,6 +2,7 @@
  * Conditions that look like a crash but are not: a full backlog, and libp2p's limits or our own.
  * Evidence of a crash needs both a link that the other side closed and an address that refuses.
  */
+
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { connect, type Socket } from 'node:net'
@@ -14,6 +15,7 @@ import { streamsAt } from '../../src/libp2p/transport.ts'
 import { frameProtocol } from '../../src/net/cluster-tag.ts'
 import { closeDisk, freshDirectory, open, removeAll } from '../storage/support/directories.ts'
 import { processTimeoutMs, until } from '../support/until.ts'
+import { userKeyring } from '../support/user-keyring.ts'
 import { closeAll, link, type Recorded, record, spawn } from '../support/world.ts'
 
 /** The backlog that Node requests. The kernel may grant less. */
@@ -76,7 +78,12 @@ describe('no evidence of a crash', function () {
       const connection = await node.dial(target, new AbortController().signal)
       const stream = await connection.newStream([frameProtocol('test')])
       const [initiator, responder] = [a.peer.ports.id, b.ports.id]
-      await initiateHandshake(stream, { cluster: 'test', keyring: undefined, initiator, responder })
+      await initiateHandshake(stream, {
+        cluster: 'test',
+        keyring: await userKeyring('test'),
+        initiator,
+        responder,
+      })
     }
     assert.equal((await a.peer.nth('link-closed')).by, 'remote', 'the first half of the evidence')
     assert.equal(b.ports.counters.inboundAborted, 1)

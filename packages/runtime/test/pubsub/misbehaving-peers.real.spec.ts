@@ -15,6 +15,7 @@ import { frameProtocol } from '../../src/net/cluster-tag.ts'
 import type { PortsOptions } from '../../src/options.ts'
 import { onEachTransport, type World } from '../support/each-transport.ts'
 import { until } from '../support/until.ts'
+import { userKeyring } from '../support/user-keyring.ts'
 import { bytes, closeAll, type Recorded } from '../support/world.ts'
 
 const cluster = 'test'
@@ -47,7 +48,7 @@ async function ask(secrets?: Secrets): Promise<Stream> {
   const link = await connection.newStream(frameProtocol(cluster))
   await initiateHandshake(link, {
     cluster,
-    keyring: secrets === undefined ? undefined : new Keyring(cluster, secrets),
+    keyring: secrets === undefined ? await userKeyring(cluster) : new Keyring(cluster, secrets),
     initiator: node.libp2p.peerId.toString(),
     responder: peer.ports.id,
   })
@@ -97,7 +98,14 @@ onEachTransport('pubsub from an authenticated node that breaks the rules', (over
     until(`${count} refused`, () => peer.ports.counters.gossipRefused >= count)
 
   it('is delivered while the node follows them', async () => {
-    await publish(bytes(1))
+    const keyring = await userKeyring(cluster)
+    const cipher = new MessageCipher({
+      cluster,
+      keyring,
+      purpose: 'gossip',
+      clock: { now: () => 0 },
+    })
+    await publish(cipher.seal(bytes(1)))
     assert.deepEqual((await peer.nth('gossip')).bytes, bytes(1))
   })
 
@@ -197,7 +205,12 @@ onEachTransport('pubsub from an unauthenticated node', (over) => {
     const responder = node.libp2p.peerId.toString()
     const dialled = new Promise<Connection>((resolve) => {
       void node.libp2p.handle(frameProtocol(cluster), async (link, connection) => {
-        await respondToHandshake(link, { cluster, keyring: undefined, initiator, responder })
+        await respondToHandshake(link, {
+          cluster,
+          keyring: await userKeyring(cluster),
+          initiator,
+          responder,
+        })
         resolve(connection)
       })
     })

@@ -18,14 +18,13 @@ describe('asking the peers on a network', () => {
   afterEach(() => Promise.all(sockets.splice(0).map((socket) => socket.close())))
 
   /** Listens on loopback, and answers every datagram, even one that it cannot read. */
-  async function listen(own: string | undefined, answer: number): Promise<string> {
-    const keyring = own === undefined ? undefined : new Keyring(cluster, own)
+  async function listen(own: string, answer: number): Promise<string> {
+    const keyring = new Keyring(cluster, own)
     const socket: BoundDatagrams = await bindDatagrams({
       host: '127.0.0.1',
       port: 0,
       counters: zeroCounters(),
-      cipher:
-        keyring && new MessageCipher({ cluster, keyring, purpose: 'datagrams', clock: realClock }),
+      cipher: new MessageCipher({ cluster, keyring, purpose: 'datagrams', clock: realClock }),
       warn: assert.ifError,
       mismatched: (_, from) => socket.send(from, Uint8Array.of(0, answer)),
     })
@@ -62,11 +61,11 @@ describe('asking the peers on a network', () => {
   }
 
   it('takes only answers that are encrypted with the secret', async () => {
-    const announced = [listen(secret, 1), listen(`not ${secret}`, 2), listen(undefined, 3)]
+    const announced = [listen(secret, 1), listen(`not ${secret}`, 2)]
     const { result, counters } = search(await Promise.all(announced), [await listen(secret, 4)])
     const [network] = await result
     assert.deepEqual(network?.answers.map((bytes) => bytes[1]).sort(), [1, 4])
-    assert.ok(counters.datagramsUnopened > 0 && counters.datagramsMismatched > 0)
+    assert.ok(counters.datagramsUnopened > 0)
   })
 
   it('asks a bounded number of the announced addresses', async () => {

@@ -1,0 +1,7 @@
+import { Keyring } from '../../src/auth/keyring.ts'
+import { userKey } from '../../src/auth/user-key.ts'
+
+/** The keys of a peer that was given no secret. */
+export async function userKeyring(cluster: string): Promise<Keyring> {
+  return new Keyring(cluster, await userKey(), true)
+}
