@@ -27,7 +27,7 @@ export function checkOptions(options: AbortOptions, ...fields: readonly string[]
 }
 
 /** Refuses arguments after the last one that `call` takes, because they would have no effect. */
-export function checkNoMore(call: string, extra: readonly unknown[], _peer?: RecipePeer): void {
+export function checkNoMore(call: string, extra: readonly unknown[]): void {
   for (const argument of extra) {
     refuseCallback(argument)
     if (argument === undefined || argument === null) continue

@@ -32,7 +32,7 @@ export interface Barrier {
 export function barrier(peer: RecipePeer, name: string): Barrier
 export function barrier(peer: RecipePeer, name: string, ...extra: unknown[]): Barrier {
   checkPeer(peer)
-  checkNoMore('barrier(peer, name)', extra, peer)
+  checkNoMore('barrier(peer, name)', extra)
   const { state } = peer
   const path = recipePath('barriers', name)
   const isOpen = () => state.local.get(path) !== undefined

@@ -56,12 +56,12 @@ export function leaderElection(
   ...extra: unknown[]
 ): LeaderElection {
   checkPeer(peer)
-  checkNoMore('leaderElection(peer, name)', extra, peer)
+  checkNoMore('leaderElection(peer, name)', extra)
   const folder = recipePath('elections', name)
   const rule = queueRule(peer.state, electionRules)
   const waitQueue = new WaitQueue(peer, () => [folder], rule)
   const campaign = async (options: AbortOptions = {}, ...more: unknown[]) => {
-    checkNoMore('campaign(options)', more, peer)
+    checkNoMore('campaign(options)', more)
     return leadershipOf(await waitQueue.acquire('candidate', options))
   }
   return {

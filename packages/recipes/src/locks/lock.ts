@@ -94,7 +94,7 @@ export function lock(
   ...extra: unknown[]
 ): Lock {
   checkPeer(peer)
-  checkNoMore('lock(peer, name)', extra, peer)
+  checkNoMore('lock(peer, name)', extra)
   const names: readonly string[] = Array.isArray(name) ? name : [name]
   requireRule('names.length', names.length, names.length > 0, 'at least 1')
   const rule = queueRule(peer.state, lockRules)
@@ -136,7 +136,7 @@ export function acquirable(
   return {
     acquire(options = {}, ...extra: unknown[]) {
       const acquiring: Promise<Held> = (async () => {
-        checkNoMore('acquire(options)', extra, named.peer)
+        checkNoMore('acquire(options)', extra)
         return await within(options, acquire)
       })().catch((error) => {
         if (isNestedRefusal(error)) acquiring.catch(() => {})
@@ -145,7 +145,7 @@ export function acquirable(
       return acquiring
     },
     async tryAcquire(options = {}, ...extra: unknown[]) {
-      checkNoMore('tryAcquire(options)', extra, named.peer)
+      checkNoMore('tryAcquire(options)', extra)
       return await within(options, tryAcquire)
     },
     // `acquire` never finds the resource busy, so the result is that of `fn`.

@@ -31,7 +31,7 @@ export interface ReadWriteLock extends Queued {
 export function readWriteLock(peer: RecipePeer, name: string): ReadWriteLock
 export function readWriteLock(peer: RecipePeer, name: string, ...extra: unknown[]): ReadWriteLock {
   checkPeer(peer)
-  checkNoMore('readWriteLock(peer, name)', extra, peer)
+  checkNoMore('readWriteLock(peer, name)', extra)
   const twins = recipePath('read-write-locks', name)
   const ofLock = lockFolders(peer.state, [name])
   const waitQueue = new WaitQueue(peer, async (signal) => [...(await ofLock(signal)), twins], {

@@ -33,7 +33,7 @@ export function semaphore(
   ...extra: unknown[]
 ): Semaphore {
   checkPeer(peer)
-  checkNoMore('semaphore(peer, name, options)', extra, peer)
+  checkNoMore('semaphore(peer, name, options)', extra)
   requireFields(undefined, options, ['permits'])
   const { permits } = options
   requireWhole('permits', permits, 1, maxPermits)

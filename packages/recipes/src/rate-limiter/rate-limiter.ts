@@ -84,7 +84,7 @@ export function rateLimiter(
   ...extra: unknown[]
 ): RateLimiter {
   checkPeer(peer)
-  checkNoMore('rateLimiter(peer, name, options)', extra, peer)
+  checkNoMore('rateLimiter(peer, name, options)', extra)
   const folder = recipePath('rate-limiters', name)
   requireFields(undefined, options, ['count', 'perMs'])
   const { count, perMs } = options
