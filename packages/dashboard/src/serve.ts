@@ -2,10 +2,10 @@
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { type AddressInfo, BlockList, isIP, isIPv6 } from 'node:net'
+import { type AddressInfo, isIP, isIPv6 } from 'node:net'
 import { optionError } from '@quorate/kernel'
 import type { Peer } from '@quorate/peer'
-import { isWhole, requireFields, requireRule } from '@quorate/peer/internal'
+import { isWhole, parsers, requireFields, requireRule } from '@quorate/peer/internal'
 import { createDashboard } from './handler.ts'
 import { checkDashboard, type DashboardOptions, dashboardFields } from './options.ts'
 
@@ -27,10 +27,6 @@ export interface DashboardServer extends AsyncDisposable {
 
 /** Leaves file descriptors for the peer, however many connections a client opens. */
 const maxConnections = 256
-
-const loopback = new BlockList()
-loopback.addSubnet('127.0.0.0', 8)
-loopback.addAddress('::1', 'ipv6')
 
 /**
  * Starts an HTTP server for the dashboard. It keeps the process alive until it is closed.
@@ -56,7 +52,7 @@ export async function serveDashboard(
   )
   requireRule('port', port, isWhole(port, 0, 65_535), 'a whole number from 0 to 65535')
   requireRule('host', host, typeof host === 'string' && host !== '', 'an address of this machine')
-  const isLocal = isLoopback(host)
+  const isLocal = parsers.isLoopbackHost(host)
   requireRule('host', host, isLocal || token !== undefined, 'loopback unless token is set')
 
   const names = isLocal || isIP(host) !== 0 ? [] : [host]
@@ -91,10 +87,6 @@ export async function serveDashboard(
     close,
     [Symbol.asyncDispose]: close,
   }
-}
-
-function isLoopback(host: string): boolean {
-  return host === 'localhost' || loopback.check(host, isIPv6(host) ? 'ipv6' : 'ipv4')
 }
 
 function urlOf({ address, port }: AddressInfo): string {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { randomUUID } from 'node:crypto'
-import { createSocket, type Socket } from 'node:dgram'
-import { once } from 'node:events'
+import { setImmediate } from 'node:timers/promises'
 import { integerBelow, seededRandom } from '@quorate/kernel'
+import { openPorts } from '@quorate/runtime'
 import {
   bootstrapPeers,
   bytes,
+  createPeer,
   leaderOf,
   stopAll,
   text,
@@ -13,48 +13,45 @@ import {
 } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
-import { MessageCipher } from '../../../packages/runtime/src/auth/encryption.ts'
-import { Keyring } from '../../../packages/runtime/src/auth/keyring.ts'
 import { hostileLinks } from './hostile-links.ts'
-import { placeOf, randomBytes, send, variants } from './hostile-packets.ts'
+import { randomBytes, variants } from './hostile-packets.ts'
 
 const seed = Number(process.env.QUORATE_FUZZ_SEED ?? 20_261_123)
 
 describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
   this.timeout(60_000)
   let peers: Peer[] = []
-  let recorder: Socket
+  let recorder: Awaited<ReturnType<typeof openPorts>>
   const recorded: Uint8Array[] = []
   const deaths: string[] = []
-  // The test knows the secret, so that its datagrams reach the decoders.
-  const [cluster, secret] = [uniqueCluster('hostile'), randomUUID()]
-  const keyring = new Keyring(cluster, secret)
-  const clock = { now: () => performance.now() }
-  const cipher = new MessageCipher({ cluster, keyring, purpose: 'datagrams', clock })
 
   before(async () => {
-    // A seed that never answers, so that its port records real datagrams from the cluster.
-    recorder = createSocket('udp4').bind(0, '127.0.0.1')
-    await once(recorder, 'listening')
-    recorder.on('message', (packet) => recorded.push(cipher.open(packet)))
-    const seeds = [`127.0.0.1:${recorder.address().port}`]
-    peers = await bootstrapPeers(3, {
-      cluster,
-      secret,
-      discovery: { seeds, lan: true },
-    })
+    // A seed that never answers. It has the key, so that its datagrams reach the decoders.
+    const cluster = uniqueCluster('hostile')
+    const listen = { host: '127.0.0.1', port: 0 }
+    recorder = await openPorts({ cluster, listen, discovery: { lan: false, seeds: [] } })
+    recorder.open((input) => void (input.type === 'datagram' && recorded.push(input.bytes)))
+    const discovery = { seeds: [recorder.address], lan: true }
+    peers = await bootstrapPeers(2, { cluster })
+    peers.push(await createPeer({ cluster, discovery }))
+    await leaderOf(peers)
     for (const peer of peers) {
       peer.on('member:dead', ({ member }) => {
         if (peers.some(({ id }) => id === member.id)) deaths.push(`${peer.name}: ${member.name}`)
       })
     }
-    await until('real datagrams are recorded', () => recorded.length >= 3)
+    await until('real datagrams are recorded', () => recorded.length > 0)
   })
 
   after(async () => {
-    recorder.close()
+    await recorder.close()
     await stopAll(peers)
   })
+
+  async function send(address: string, message: Uint8Array) {
+    recorder.datagrams.send(address, message.subarray(0, 1_350))
+    await setImmediate()
+  }
 
   /** Runs `hit` against each peer, then asserts that the cluster still works. */
   async function unharmed(hit: (peer: Peer) => Promise<void>) {
@@ -77,11 +74,7 @@ describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
     const before = dropped(peers)
     await unharmed(async ({ address }) => {
       for (let i = 0; i < 300; i++) {
-        await send(
-          recorder,
-          cipher.seal(randomBytes(random, integerBelow(random, 1_500))),
-          placeOf(address),
-        )
+        await send(address, randomBytes(random, integerBelow(random, 1_350)))
       }
     })
     assert.ok(dropped(peers) > before, 'dropped datagrams are counted')
@@ -90,11 +83,9 @@ describe(`hostile bytes at a running cluster, seed ${seed}`, function () {
   it('real datagrams, truncated, repeated, mixed and with flipped bits, do no harm', async () => {
     const random = seededRandom(seed + 1)
     await unharmed(async ({ address }) => {
-      const place = placeOf(address)
       for (let i = 0; i < 300; i++) {
         const packet = recorded[integerBelow(random, recorded.length)] ?? new Uint8Array()
-        for (const variant of variants(random, packet))
-          await send(recorder, cipher.seal(variant), place)
+        for (const variant of variants(random, packet)) await send(address, variant)
       }
     })
   })

@@ -4,6 +4,7 @@
  * share the answers.
  */
 import { performance } from 'node:perf_hooks'
+import { setTimeout as delay } from 'node:timers/promises'
 import {
   lookAtOutage,
   newestState,
@@ -88,7 +89,7 @@ class Inquiry {
     const outage = await this.#outage()
     if (performance.now() >= this.#copyAt) {
       const copying = this.#copy(outage)
-      this.#firstCopy ??= within(copyWaitMs, copying)
+      this.#firstCopy ??= Promise.race([copying, delay(copyWaitMs, undefined, { ref: false })])
     }
     await this.#firstCopy
     const state = this.#newest()
@@ -131,11 +132,4 @@ class Inquiry {
     const [own, copied] = [ownState(this.#peer), this.#copied]
     return (copied?.source.revision ?? -1) > (own?.source.revision ?? -1) ? copied : own
   }
-}
-
-function within(ms: number, work: Promise<void>): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = realTime.setTimeout(resolve, ms).unref()
-    void work.then(resolve).then(() => realTime.clearTimeout(timer))
-  })
 }

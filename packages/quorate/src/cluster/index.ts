@@ -1,4 +1,8 @@
-/** The entry point `quorate/cluster`: one peer as a pure state machine, and its host. */
+/**
+ * The entry point `quorate/cluster`: one peer as a pure state machine, and its host.
+ *
+ * @packageDocumentation
+ */
 export {
   Cluster,
   type ClusterCommand,

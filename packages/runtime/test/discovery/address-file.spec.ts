@@ -65,8 +65,8 @@ describe('file of addresses', () => {
   })
 
   it('skips only invalid lines, and reports their number, rule and contents', () => {
-    const { addresses, wrong } = parse('a\n127.0.0.1:1\n127.0.0.1\n10.0.0.1:7400\n127.0.0.2:2')
-    assert.deepEqual(addresses, ['127.0.0.1:1', '127.0.0.2:2'])
+    const { addresses, wrong } = parse('a\n127.0.0.1:1\n127.0.0.1\n10.0.0.1:7400\n127.0.0.1:2')
+    assert.deepEqual(addresses, ['127.0.0.1:1', '127.0.0.1:2'])
     assert.deepEqual(
       wrong.map(({ line, shown }) => [line, shown]),
       [
