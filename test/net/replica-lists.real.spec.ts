@@ -10,6 +10,7 @@ import { promisify } from 'node:util'
 import { onTcpAlone } from '@quorate/test-support/each-transport'
 import { ip, Lan } from '@quorate/test-support/net/lan'
 import { Replicas } from '@quorate/test-support/processes/replicas'
+import { until } from '@quorate/test-support/until'
 
 const sessionTimeoutMs = 3_000
 const probingReplica = fileURLToPath(new URL('fixtures/probing-replica.ts', import.meta.url))
@@ -47,9 +48,23 @@ onTcpAlone("the evidence of bootstrap 'auto'", 'over QUIC no refusal counts', fu
     return Number.parseInt((await promisify(execFile)(command, [...args, ...task])).stdout, 10)
   }
 
+  it("replicas start one cluster although each hosts file has Debian's line for the machine", async () => {
+    lan = new Lan(3)
+    const seeds = lan.numbers.map((host) => `app${host}:7400`)
+    const all = lan.numbers.map((host) => {
+      const line = (one) => `${one === host ? '127.0.1.1' : lan.addressOf(one)} app${one}\n`
+      const file = join(directory, `hosts${host}`)
+      writeFileSync(file, lan.numbers.map(line).join(''))
+      const listen = { host: lan.addressOf(host), port: 7_400 }
+      const enter = enterAfter(host, `mount --bind '${file}' /etc/hosts`)
+      return replicas.start({ listen, discovery: { seeds, lagMs: 500 } }, enter)
+    })
+    await until('all of them write', () => all.every((one) => one.lastWrite), 30_000)
+  })
+
   it('an unreachable name server does not mean that the other replicas are gone', async () => {
     lan = new Lan(3)
-    const seeds = ['a.test:7400', 'b.test:7400']
+    const dns = ['a.test:7400', 'b.test:7400']
     const lines = [`${lan.addressOf(1)} a.test\n`, `${lan.addressOf(2)} b.test\n`]
     const start = (host: number, hosts: string) => {
       // With `files` last, glibc reports an unreachable name server as a missing name.
@@ -63,7 +78,7 @@ onTcpAlone("the evidence of bootstrap 'auto'", 'over QUIC no refusal counts', fu
         return `mount --bind '${join(directory, `${name}${host}`)}' /etc/${name}`
       })
       const listen = { host: lan.addressOf(host), port: 7_400 }
-      const discovery = { lan: false, seeds, lagMs: 500 }
+      const discovery = { lan: false, dns, lagMs: 500 }
       return replicas.start({ listen, discovery }, enterAfter(host, mounts.join('; ')))
     }
     const first = start(1, `${lan.addressOf(1)} a.test b.test\n`)

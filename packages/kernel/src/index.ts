@@ -55,7 +55,7 @@ export type {
 } from './ports/network.ts'
 export type { Ports, Secret, Secrets } from './ports/ports.ts'
 export type { RejoinRequest } from './ports/rejoin.ts'
-export type { ListReading, ReplicaList } from './ports/replica-list.ts'
+export type { ListEntry, ListReading, ReplicaList } from './ports/replica-list.ts'
 export {
   type HintStore,
   outlivesCluster,

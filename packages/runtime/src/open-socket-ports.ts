@@ -2,6 +2,7 @@
 import type { RejoinRequest } from '@quorate/kernel'
 import { networkSetup } from './network-setup.ts'
 import type { PortsOptions } from './options.ts'
+import { checkSeeds } from './replicas/check-seeds.ts'
 import { ListPort, listKind } from './replicas/list-port.ts'
 import type { RuntimePorts } from './runtime-ports.ts'
 import { mayRejoin, SocketPorts } from './socket-ports.ts'
@@ -37,7 +38,11 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
     ports.damage = damage
     await ports.pods?.check()
     const { pods, address } = ports
-    const listed = { pods, cluster, address, sources, warn: warn('discovery') }
+    const { entries = [], firstIndex = 1 } = ports.stored ?? {}
+    const hasData = damage !== undefined || entries.length > 0 || firstIndex > 1
+    const isReplica = list !== undefined
+    const seeds = hasData ? undefined : await checkSeeds({ sources, address, isReplica })
+    const listed = { seeds, pods, cluster, address, sources, warn: warn('discovery') }
     ports.list = list && (await ListPort.open({ ...list, ...listed }))
     return ports
   } catch (error) {

@@ -59,6 +59,8 @@ export interface ClusterSearch {
   silent: readonly Address[]
   /** A listed replica with a better log, if only that keeps this one from recovering. */
   ahead?: Address | undefined
+  /** The seeds that do not answer, if that keeps this replica from a first start. */
+  lackingSeeds?: readonly string[]
 }
 
 export class AutoMember implements Component, PollListener {

@@ -22,7 +22,7 @@ import * as clause from './clauses/index.ts'
 const readingsPerPermit = 5
 const maxRemembered = 1_024
 
-type ReadingDetails = Pick<ListReading, 'joiners' | 'pending' | 'doubts' | 'mayBeIgnored'>
+type ReadingDetails = Pick<ListReading, 'seeds' | 'joiners' | 'pending' | 'doubts' | 'mayBeIgnored'>
 
 export interface ListingOptions {
   readonly list: Omit<ReplicaList, 'read'>

@@ -22,11 +22,19 @@ export interface ReplicaList {
   read: (startedAt: Instant) => void
 }
 
+/** One line of a list. A name without a usable address has none. */
+export interface ListEntry {
+  readonly name: string
+  readonly addresses: readonly Address[]
+}
+
 export interface ListReading {
   readonly type: 'listed'
   /** The value that was passed to `read`. */
   readonly startedAt: Instant
   readonly addresses: readonly Address[]
+  /** The distinct `discovery.seeds`. A first start needs a majority of them. */
+  readonly seeds?: readonly ListEntry[] | undefined
   /** The live peers that are not replicas, such as observers. Only the list of a host knows them. */
   readonly joiners?: readonly Address[]
   /** How many more replicas exist but do not run yet, such as Pending pods. @default 0 */

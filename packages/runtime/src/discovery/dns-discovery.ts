@@ -3,10 +3,11 @@
  * this peer runs. The last result stays in use until a lookup succeeds, so a name server outage
  * loses no addresses.
  */
-import { type Address, type Clock, formatAddress } from '@quorate/kernel'
+import { type Address, type Clock, formatAddress, parseAddress } from '@quorate/kernel'
 import type { Counters } from '../counters.ts'
 import type { DnsName } from '../names/dns-name.ts'
 import type { NameResolver } from '../names/name-resolver.ts'
+import { isOwnName } from '../names/own-name.ts'
 import { reachableAddress } from '../net/routable.ts'
 import { OngoingWarning } from '../warnings.ts'
 import { lookupPausesMs, Poller } from './poller.ts'
@@ -21,6 +22,8 @@ export interface DnsDiscoveryOptions {
   readonly option?: string
   /** This peer's IP address. Addresses that are unreachable from it are not proposed. */
   readonly from: string
+  /** This peer's address, by which it recognizes its own name. */
+  readonly address?: Address
   readonly resolver: NameResolver
   readonly clock: Clock
   readonly counters: Counters
@@ -79,11 +82,12 @@ export class DnsDiscovery {
   }
 
   async #addresses(): Promise<Address[]> {
-    const { name, from } = this.#options
+    const { name, from, address = '' } = this.#options
     const targets = await this.#targets(name)
     const found = new Set(targets.map((target) => reachableAddress(from, target)))
     found.delete(undefined)
-    if (found.size === 0) {
+    const ips = targets.map((target) => parseAddress(target)?.host ?? '')
+    if (found.size === 0 && !isOwnName(name, ips, address)) {
       throw new Error(`none of its ${targets.length} addresses can be reached from ${from}`)
     }
     return [...found].filter((address) => address !== undefined).slice(0, maxAddresses)

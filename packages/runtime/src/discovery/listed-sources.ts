@@ -71,3 +71,11 @@ export function listedSources({ dns, seeds, file, resolve }: DiscoverySources): 
   }
   return sources
 }
+
+/** Whether no source but `seeds` lists addresses. */
+export function hasOnlySeeds(sources: DiscoverySources): boolean {
+  const { kubernetes } = sources
+  return (
+    kubernetes === undefined && listedSources(sources).every(({ option }) => option === 'seeds')
+  )
+}

@@ -1,13 +1,15 @@
 /** Adds the pods of `discovery.kubernetes` to what the other sources list. */
-import type { Address, ListReading } from '@quorate/kernel'
+import type { ListReading } from '@quorate/kernel'
 import type { PodList, PodReading } from './pod-list.ts'
 
 /** Rejects if either reading does, because a list with a gap could hide a replica. */
 export async function withPods(
   pods: PodList | undefined,
-  others: Promise<readonly Address[]>,
-): Promise<Pick<ListReading, keyof PodReading>> {
-  const [addresses, reading] = await Promise.all([others, pods?.read()])
-  if (reading === undefined) return { addresses }
-  return { ...reading, addresses: [...new Set([...reading.addresses, ...addresses])] }
+  others: Promise<Pick<ListReading, 'addresses' | 'seeds' | 'pending'>>,
+): Promise<Pick<ListReading, keyof PodReading | 'seeds'>> {
+  const [listed, reading] = await Promise.all([others, pods?.read()])
+  if (reading === undefined) return listed
+  const addresses = [...new Set([...reading.addresses, ...listed.addresses])]
+  const pending = (reading.pending ?? 0) + (listed.pending ?? 0)
+  return { ...listed, ...reading, addresses, pending }
 }

@@ -9,7 +9,7 @@ import {
   QuorateError,
   type ReplicaList,
 } from '@quorate/kernel'
-import { listedSources } from '../discovery/listed-sources.ts'
+import { hasOnlySeeds } from '../discovery/listed-sources.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import type { PodList } from '../kubernetes/pod-list.ts'
 import { withPods } from '../kubernetes/with-pods.ts'
@@ -38,6 +38,8 @@ export interface ListPortOptions {
   readonly isLagAssumed?: boolean | undefined
   readonly sources: DiscoverySources
   readonly pods?: PodList | undefined
+  /** For the list of a host: the seeds, if one of them may be on another machine. */
+  readonly seeds?: ListReading['seeds']
   readonly warn: (error: Error) => void
 }
 
@@ -52,8 +54,7 @@ const lanProgram = `On a LAN, run this on every device, and pass --first once, o
  */
 export function listKind(host: string, sources: DiscoverySources): ReplicaList['kind'] {
   const { seeds } = sources
-  if (sources.kubernetes !== undefined) return 'external'
-  if (listedSources(sources).some(({ option }) => option !== 'seeds')) return 'external'
+  if (!hasOnlySeeds(sources)) return 'external'
   if (isLoopback(host)) return 'host'
   if (seeds.length > 0) return seeds.some((seed) => parseHostName(seed)) ? 'external' : 'fixed'
   const rule = `{ expect } when peers find each other by multicast alone, which cannot tell a silent replica from none; to use 'auto' on several hosts, list all replicas in discovery.dns, file, seeds or resolve, or use discovery.kubernetes`
@@ -124,7 +125,7 @@ export class ListPort implements ReplicaList {
   }
 
   async #read(startedAt: Instant): Promise<void> {
-    const { sources, address, pods } = this.#options
+    const { sources, address, pods, seeds } = this.#options
     const external = { sources, address, resolver: this.#resolver, closed: this.#closed.signal }
     const onName = () => {
       this.#hasNames = true
@@ -134,7 +135,7 @@ export class ListPort implements ReplicaList {
       const listed =
         this.#registry === undefined
           ? await withPods(pods, readExternalList({ ...external, onName }))
-          : byRole(await this.#registry.entries())
+          : { ...byRole(await this.#registry.entries()), seeds }
       this.#problem.clear()
       this.#deliver({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {

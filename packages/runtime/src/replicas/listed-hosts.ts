@@ -1,6 +1,6 @@
 /** Asks the list of replicas which of this machine's addresses the other peers use. */
 import { formatAddress, parseAddress, QuorateError } from '@quorate/kernel'
-import { listedSources } from '../discovery/listed-sources.ts'
+import { hasOnlySeeds } from '../discovery/listed-sources.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import { listOnce } from '../kubernetes/list-once.ts'
 import { parseHostName } from '../names/dns-name.ts'
@@ -32,9 +32,7 @@ export interface ListedHostsOptions {
 export async function listedHosts(options: ListedHostsOptions): Promise<Listed | undefined> {
   const { hosts, sources, waitMs = defaultWaitMs } = options
   const mayChange =
-    sources.kubernetes !== undefined ||
-    listedSources(sources).some(({ option }) => option !== 'seeds') ||
-    sources.seeds.some((seed) => parseHostName(seed) !== undefined)
+    !hasOnlySeeds(sources) || sources.seeds.some((seed) => parseHostName(seed) !== undefined)
   if (hosts.length === 0 || (!mayChange && sources.seeds.length === 0)) return undefined
   const endsAt = performanceNow() + (mayChange ? waitMs : 0)
   for (; ; await delay(pauseMs)) {
@@ -53,8 +51,8 @@ async function readHosts({ hosts, port, sources }: ListedHostsOptions): Promise<
   const closed = new AbortController()
   try {
     const address = formatAddress(from, port || 1)
-    const [addresses, pods = []] = await Promise.all([
-      readExternalList({ sources, address, resolver, closed: closed.signal }),
+    const [{ addresses }, pods = []] = await Promise.all([
+      readExternalList({ sources, address, isTentative: true, resolver, closed: closed.signal }),
       sources.kubernetes && listOnce(sources.kubernetes),
     ])
     const entries = addresses.flatMap((one) => parseAddress(one) ?? [])

@@ -96,12 +96,12 @@ describe('a reading of the list of replicas', () => {
 
   it('joins all sources, and takes a name without records for no replica', async () => {
     const seeds = ['10.0.0.1:7', 'up.test:7', 'gone.test:7']
-    const addresses = await read({
+    const { addresses } = await read({
       seeds,
       dns: [parseDnsName('a.test')],
       resolve: () => ['10.0.0.3'],
     })
-    assert.deepEqual(addresses.sort(), ['10.0.0.1:7', '10.0.0.2:7', '10.0.0.2:9', '10.0.0.3:7'])
+    assert.deepEqual(addresses.toSorted(), ['10.0.0.1:7', '10.0.0.2:7', '10.0.0.2:9', '10.0.0.3:7'])
   })
 
   it('fails if any source fails', async () => {

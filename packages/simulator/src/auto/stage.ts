@@ -9,6 +9,9 @@ import { addressAt } from './orchestrator.ts'
 import type { AutoPlan } from './plan.ts'
 import { AutoRun } from './run.ts'
 
+type Begin = Parameters<Scenario['run']>[0]
+type Changes = Partial<AutoPlan & Pick<Plan, 'store' | 'timing'> & { hasOnlyLocks: boolean }>
+
 export class Stage {
   readonly script: Script
   readonly run: AutoRun
@@ -16,18 +19,22 @@ export class Stage {
   /** The first replicas, once they have a cluster: the leader first. */
   readonly replicas: readonly SimulatedPeer[]
 
-  constructor(
-    begin: Parameters<Scenario['run']>[0],
-    changes: Partial<AutoPlan> &
-      Partial<Pick<Plan, 'store' | 'timing'>> & { hasOnlyLocks?: boolean },
-  ) {
+  /** Adds the replicas, for a scenario about their first start. They start once time passes. */
+  static begin(begin: Begin, changes: Changes): { script: Script; run: AutoRun; auto: AutoPlan } {
     const calm = { lagMs: 2_000, replicas: 3, hasObserver: false, faultEveryMs: 0, faults: [] }
     const { store = 'memory', timing = lanTiming, hasOnlyLocks = false, ...rest } = changes
     const auto: AutoPlan = { ...calm, kind: 'external', ...rest }
-    this.script = begin({ auto, store, timing })
-    this.run = new AutoRun(this.script.simulation, auto)
-    this.list = this.run.list
-    this.run.healing.hasOnlyLocks = () => hasOnlyLocks
+    const script = begin({ auto, store, timing })
+    const run = new AutoRun(script.simulation, auto)
+    run.healing.hasOnlyLocks = () => hasOnlyLocks
+    return { script, run, auto }
+  }
+
+  constructor(begin: Begin, changes: Changes) {
+    const { script, run, auto } = Stage.begin(begin, changes)
+    this.script = script
+    this.run = run
+    this.list = run.list
     this.script.run(12_000 + 2 * auto.lagMs)
     const leader = this.script.settle()
     this.replicas = [leader, ...[...this.run.orchestrator.replicas].filter((one) => one !== leader)]

@@ -2,7 +2,7 @@
  * The list of replicas as an orchestrator keeps it. A reading takes time, shows any version within the
  * stated lag, and fails while its machine has an outage.
  */
-import type { Address, ReplicaList } from '@quorate/kernel'
+import type { Address, ListEntry, ReplicaList } from '@quorate/kernel'
 import type { Handle } from './datagrams.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { World } from './world.ts'
@@ -28,6 +28,8 @@ export class SimulatedList {
   readonly outages = new Set<number>()
   /** The machines that read a list of their own, against the assumption. */
   readonly wrongLists = new Map<number, readonly Address[]>()
+  /** The seeds, if they are names. A name has its address while the list shows that. */
+  names: readonly Address[] | undefined
   /** How many replicas exist but do not run. Only Kubernetes reports them. */
   pending = 0
   /** The listed replicas that are marked for deletion. Only Kubernetes reports them. */
@@ -105,6 +107,7 @@ export class SimulatedList {
           type: 'listed',
           startedAt,
           addresses,
+          seeds: this.#seedsOf(addresses),
           joiners,
           pending,
           ending,
@@ -115,6 +118,13 @@ export class SimulatedList {
       world.after(tookMs + this.delayMs, () => process.arrive('stream', deliver))
     }
     return { kind, lagMs, cacheMs, read, wallMs: () => world.now + wallOffsetMs }
+  }
+
+  /** A replica on its own has no seeds, because the runtime refuses those that name only it. */
+  #seedsOf(listed: readonly Address[]): ListEntry[] | undefined {
+    const names = this.names ?? (this.#options.kind === 'fixed' ? listed : [])
+    if (names.length < 2) return undefined
+    return names.map((name) => ({ name, addresses: listed.includes(name) ? [name] : [] }))
   }
 
   #noteShown(process: SimulatedProcess, readAt: number, hasSelf: boolean): void {

@@ -7,6 +7,7 @@ import {
   disksReturnBesideDropped,
   disksStartLongAfterListing,
 } from '../../../src/scenarios/auto/dropped-disks.ts'
+import { ownSeedInMemory } from '../../../src/scenarios/auto/named-seeds.ts'
 import {
   ignoredReplicaLosesList,
   learnerLosesListAtRemoval,
@@ -50,6 +51,14 @@ function edit(file: string, find: string, replace: string): Edit[] {
 }
 
 export const autoMutations: readonly Mutation[] = [
+  {
+    invariant: 'A1',
+    name: 'a first start needs no majority of the seeds',
+    edits: edit('starter', 'search.lackingSeeds.length === 0 && ', ''),
+    scenario: ownSeedInMemory,
+    // Each cluster also has its own tokens.
+    alsoSeenBy: ['A2'],
+  },
   {
     invariant: 'A1',
     name: 'a replica that has once been listed keeps its permit forever',
