@@ -288,6 +288,7 @@ export class AutoMember implements Component, PollListener {
       isPinned: this.isPinned,
       sessionTimeoutMs: this.#options.maxTimeoutMs(),
       firstEpoch: configuration === undefined ? 0 : firstEpochOf(configuration.settings),
+      wallMs: Math.max(0, Math.floor(this.replica?.listing.wallMs(this.now) ?? 0)),
       contents: contentsOf(state, (election.leader ?? id) !== id),
       ...(this.leadership?.status(this.now) ?? { permitMs: 0, isAnchor: false, epochValidMs: 0 }),
     }

@@ -53,7 +53,7 @@ export function decodeCensus(name: string, wire: Census | undefined): CensusMess
   if (wire?.name !== name || !isPlausible(wire)) return undefined
   const { isAnswer, address, nonce, askedAt, promiseMs } = wire
   const { id, hasLeader, isCandidate, isClaiming, isPinned, sessionTimeoutMs } = wire
-  const { permitMs, isAnchor, epochValidMs, firstEpoch } = wire
+  const { permitMs, isAnchor, epochValidMs, firstEpoch, wallMs } = wire
   const originId = decodeClusterId(wire.origin)
   const status: ReplicaStatus = {
     id,
@@ -70,6 +70,7 @@ export function decodeCensus(name: string, wire: Census | undefined): CensusMess
     isAnchor,
     epochValidMs,
     firstEpoch,
+    wallMs,
     contents: contentsByNumber[wire.contents] ?? 'unknown',
   }
   const rest = { kept: decodeClusterId(wire.kept), ...(wire.device && { device: wire.device }) }
@@ -89,7 +90,7 @@ function isPlausible(wire: Census): boolean {
     wire.address.length <= 64 &&
     wire.nonce.length <= 64 &&
     Number.isFinite(wire.askedAt) &&
-    Math.max(wire.epoch, wire.latestEpoch, wire.firstEpoch) < maxEpoch &&
+    Math.max(wire.epoch, wire.latestEpoch, wire.firstEpoch, wire.wallMs) < maxEpoch &&
     [wire.promiseMs, wire.sessionTimeoutMs, wire.permitMs, wire.epochValidMs].every(isDuration)
   )
 }

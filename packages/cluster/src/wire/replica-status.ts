@@ -37,6 +37,8 @@ export interface ReplicaStatus {
   /** The epoch of the empty bootstrap that its data descends from; 0 if its log does not say. */
   readonly firstEpoch: number
   readonly contents: Contents
+  /** Its wall clock; 0 unless it is a replica that reports it. */
+  readonly wallMs: number
 }
 
 /** Whether `a` has the later epoch, and so the higher tokens. */

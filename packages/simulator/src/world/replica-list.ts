@@ -30,6 +30,8 @@ export class SimulatedList {
   readonly wrongLists = new Map<number, readonly Address[]>()
   /** The seeds, if they are names. A name has its address while the list shows that. */
   names: readonly Address[] | undefined
+  /** The machines whose wall clock is wrong, and by how much. It applies from their next start. */
+  readonly clockErrorsMs = new Map<number, number>()
   /** How many replicas exist but do not run. Only Kubernetes reports them. */
   pending = 0
   /** The listed replicas that are marked for deletion. Only Kubernetes reports them. */
@@ -54,6 +56,10 @@ export class SimulatedList {
 
   get addresses(): readonly Address[] {
     return this.#at(this.#world.now)
+  }
+
+  get trueWallMs(): number {
+    return this.#world.now + wallBaseMs
   }
 
   add(address: Address): void {
@@ -89,7 +95,8 @@ export class SimulatedList {
     const world = this.#world
     const { kind, cacheMs } = this.#options
     const lagMs = kind === 'external' ? this.#options.lagMs : 0
-    const wallOffsetMs = wallBaseMs + world.between(-skewMs, skewMs)
+    const errorMs = this.clockErrorsMs.get(process.machine) ?? 0
+    const wallOffsetMs = wallBaseMs + world.between(-skewMs, skewMs) + errorMs
     const read = (startedAt: number) => {
       if (this.outages.has(process.machine)) return
       const ageMs = world.pick([0, lagMs, world.between(0, lagMs)])

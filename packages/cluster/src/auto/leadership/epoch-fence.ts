@@ -17,6 +17,7 @@ import { promiseMsOf } from '../../census/census.ts'
 import { changeSettings } from '../../settings/settings.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
+import { medianWallMs } from '../median-clock.ts'
 import { knownAddresses, liveMembers, type Replica } from '../replica.ts'
 import { nextAfter } from '../wake-up.ts'
 
@@ -175,7 +176,7 @@ export class EpochFence {
 
   /** Asks for the new epoch, and returns whether it is in force. */
   #hasRaised(raise: Raise, applied: Configuration, now: Instant): boolean {
-    const { parts, listing, sightings } = this.#replica
+    const { parts, listing, sightings, census } = this.#replica
     const { state, context } = parts
     const epoch = epochOf(applied)
     const isInForce = raise.epoch !== undefined && epoch >= raise.epoch
@@ -183,7 +184,8 @@ export class EpochFence {
     const above = state.appliedConfiguration?.index ?? 0
     if (state.leading?.mayReconfigure !== true || state.configuration !== applied) return false
     const latest = Math.max(sightings.latest?.epoch ?? 0, asClockEpoch(epoch))
-    raise.epoch = clockEpoch(listing.wallMs(now), latest)
+    const { findings } = census.examine(knownAddresses(this.#replica, liveMembers(parts)), now)
+    raise.epoch = clockEpoch(medianWallMs(listing.wallMs(now), findings, now), latest)
     const settings = changeSettings(applied.settings)
     const counters = { epoch: raise.epoch, revision: 0, sequence: 0 }
     context.mark('auto-epoch-raised')

@@ -209,6 +209,7 @@ export interface Census {
     firstEpoch: number;
     contents: number;
     kept: Uint8Array<ArrayBuffer>;
+    wallMs: number;
     device?: Device;
 }
 export declare namespace Census {

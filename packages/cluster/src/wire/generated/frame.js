@@ -1502,6 +1502,10 @@ export var Census;
                     w.uint32(210);
                     w.bytes(obj.kept);
                 }
+                if ((obj.wallMs != null && obj.wallMs !== 0)) {
+                    w.uint32(216);
+                    w.uint64Number(obj.wallMs);
+                }
                 if (obj.device != null) {
                     w.uint32(322);
                     Device.codec().encode(obj.device, w);
@@ -1536,7 +1540,8 @@ export var Census;
                     epochValidMs: 0,
                     firstEpoch: 0,
                     contents: 0,
-                    kept: nothing
+                    kept: nothing,
+                    wallMs: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1644,6 +1649,10 @@ export var Census;
                         }
                         case 26: {
                             obj.kept = reader.bytes();
+                            break;
+                        }
+                        case 27: {
+                            obj.wallMs = reader.uint64Number();
                             break;
                         }
                         case 40: {

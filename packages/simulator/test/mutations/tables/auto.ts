@@ -32,6 +32,7 @@ import {
   evictedLeaderDies,
   votePassedToUnseenReplica,
 } from '../../../src/scenarios/auto/stale-lists.ts'
+import { founderIsAhead } from '../../../src/scenarios/auto/wrong-clocks.ts'
 import { grantAheadOfLog } from '../../../src/scenarios/timing/datacenter.ts'
 import type { Edit, Mutation } from '../mutation.ts'
 
@@ -228,6 +229,12 @@ export const autoMutations: readonly Mutation[] = [
     name: 'a stopped majority waits for every listed address',
     edits: edit('clauses/resumption', 'facts.excused.has(facts.address)', 'false'),
     scenario: deadNodeAndOutage,
+  },
+  {
+    invariant: 'A2',
+    name: "an epoch starts from the founder's clock",
+    edits: edit('median-clock', 'clocks[clocks.length >> 1] ?? ownMs', 'ownMs'),
+    scenario: founderIsAhead,
   },
   {
     invariant: 'A5',
