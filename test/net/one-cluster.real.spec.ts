@@ -53,12 +53,22 @@ describe('devices that could form a second cluster', function () {
     return stdout + stderr
   }
 
-  it('yield a mistaken first start, although the command has written to it', async () => {
+  /** The first `keep` command that a warning of this device names. */
+  function adviceAt(device) {
+    const adviceOf = (event) => /quorate (keep \w{32})/.exec(event?.payload?.reason ?? '')?.[1]
+    const findAdvice = () => adviceOf(eventOf(device, 0, (event) => adviceOf(event) !== undefined))
+    return until('the device says what to run', findAdvice, longMs)
+  }
+
+  it('stop a mistaken first start that the command has written to, and move it by command', async () => {
     hosts.lan.cut([1], [2, 3])
     const [flashed, shop, second] = await Promise.all([start(1, first), start(2, first), start(3)])
     await command(1, 'set /till flashed')
     await hosts.write(second, [shop])
     hosts.lan.heal()
+    const advice = await adviceAt(flashed)
+    assert.notEqual(await flashed.ask('state.local.get', '/till'), undefined)
+    await command(3, `${advice} --accept-data-loss`)
     const hasRejoined = async () => (await flashed.ask('id')) !== flashed.id
     await until('it has a new identity', hasRejoined, longMs)
     await hosts.write(shop, [flashed])
@@ -80,11 +90,9 @@ describe('devices that could form a second cluster', function () {
     const flags = `--accept-data-loss --timeout 5s --seeds ${recovered.address}`
     const steps = await command(1, `recover host3 ${flags}`)
     assert.match(steps, /Leave the other running devices on.*names the `quorate keep` command/)
-    const adviceOf = (event) => /quorate keep \w{32}/.exec(event?.payload?.reason ?? '')?.[0]
-    const findAdvice = () => adviceOf(eventOf(ahead, 0, (event) => adviceOf(event) !== undefined))
-    const advice = await until('the survivor says what to run', findAdvice, longMs)
+    const advice = await adviceAt(ahead)
     assert.equal(await ahead.ask('id'), ahead.id)
-    await command(1, `${advice.replace('quorate ', '')} --accept-data-loss`)
+    await command(1, `${advice} --accept-data-loss`)
     await hosts.write(recovered, [ahead])
     assert.notEqual(await ahead.ask('id'), ahead.id)
     assert.equal(await ahead.ask('state.get', '/written/2'), undefined)

@@ -63,9 +63,14 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
     await newer.state.set('/owner', bytes('newer'))
     const events: PeerEvents['cluster:recover'][0][] = []
     for (const peer of peers) peer.on('cluster:recover', (event) => events.push(event))
-    const meet = () => {
+    const meet = async () => {
       isRight = true
-      return until('one peer joins the other', () => events[0])
+      if (!isOlderEmpty) {
+        await until('the newer stops', () => /quorate keep/.test(warnings.join()))
+        assert.equal(text(newer.state.local.get('/owner')?.value), 'newer')
+        await older.keepCluster({ cluster: older.state.cursor.cluster, acceptDataLoss: true })
+      }
+      return await until('one peer joins the other', () => events[0])
     }
     return { older, newer, meet }
   }
@@ -116,7 +121,7 @@ onEachThread("bootstrap 'auto' with discovery.resolve", function (worker) {
     assert.equal(peer.state.cursor.cluster, id)
   })
 
-  it('a cluster that was just bootstrapped joins an older one with data, whose tokens rise', async () => {
+  it('a cluster that was just bootstrapped keeps its keys until an older one is kept, whose tokens rise', async () => {
     const { older, newer, meet } = await twoClusters()
     const kept = await lock(older, 'job').acquire()
     const lost = await lock(newer, 'job').acquire()

@@ -139,6 +139,18 @@ class Site {
     return { old: { ...old, peers }, recovered }
   }
 
+  /** Waits until the young cluster has stopped with its key, and then keeps the old one. */
+  async keepOld(old: Side, young: Side): Promise<void> {
+    const [peer] = young.peers as [Peer]
+    await until('it stops', () => peer.inspect().marks['auto-gave-up'] !== undefined, waitMs)
+    const asks = (one: string) => one.startsWith(`${peer.name}:`) && one.includes('quorate keep')
+    await until('it asks for the operator', () => this.warnings.some(asks), waitMs)
+    assert.equal(peer.state.session.isHeld, false)
+    assert.equal(text(peer.state.local.get('/owner')?.value), young.owner)
+    assert.deepEqual(this.copiesOf(peer), [])
+    await peer.keepCluster({ cluster: old.id, acceptDataLoss: true })
+  }
+
   /** Checks that all peers serve the winner's data, and that the loser's is in a copy. */
   async checkOutcome(winner: Side, loser: Side): Promise<void> {
     for (const peer of [...winner.peers, ...loser.peers]) {
@@ -228,10 +240,11 @@ onEachThread('two clusters of one name on disks', function (worker) {
     })
   }
 
-  it('a young cluster on an empty directory yields to the majority that returns', async () => {
+  it('a young cluster on an empty directory stops for the majority that returns, and keeps its keys', async () => {
     const old = await site.runOldCluster()
     const young = await use(await site.startAll('new'), 'young')
     const peers = await site.startAll('b', 'c')
+    await site.keepOld(old, young)
     await site.checkOutcome({ ...old, peers }, young)
   })
 
@@ -330,7 +343,8 @@ describe('two clusters of one name', function () {
 
   it('a peer that joins the other cluster gives up its shards, and gets a share there', async () => {
     const old = await site.runOldCluster()
-    const [moved] = (await use(await site.startAll('new'), 'young')).peers as [Peer]
+    const side = await use(await site.startAll('new'), 'young')
+    const [moved] = side.peers as [Peer]
     const calls: { peer: Peer; owned: OwnedShard }[] = []
     const own = (peer: Peer) =>
       void shards(peer, 'work', { count: 3 }).run((owned) => {
@@ -341,6 +355,7 @@ describe('two clusters of one name', function () {
     await until('it owns all shards', () => calls.length === 3, waitMs)
     const young = calls.splice(0).map(({ owned }) => owned)
     for (const peer of await site.startAll('b', 'c')) own(peer)
+    await site.keepOld(old, side)
     await joined(moved, old)
     assert.ok(young.every(({ isHeld, signal }) => !isHeld && signal.aborted))
     const held = () => calls.filter(({ owned }) => owned.isHeld)
@@ -365,6 +380,7 @@ describe('two clusters of one name', function () {
       const young = await use([peer], 'young')
       disk.fill()
       const peers = await site.startAll('b', 'c')
+      await site.keepOld(old, young)
       const isWaiting = () =>
         peer.inspect().storage === 'disk-full' && peer.inspect().cluster.id === old.id
       await until('it waits for disk space', isWaiting, waitMs)

@@ -42,7 +42,7 @@ inline judgeLoss(a, b) {
     stops = !DISKS && isCandidate(b) && !areRelated(a, b) && isEitherEmpty(a, b) && clusterOf(b).hasData
   :: else ->
     stops = true;
-    joins = (areRelated(a, b) -> !clusterOf(a).hasDiverged : isEitherEmpty(a, b) || isOnProbation(a, b))
+    joins = (areRelated(a, b) -> !clusterOf(a).hasDiverged : isEitherEmpty(a, b))
   fi
 }
 
@@ -87,6 +87,7 @@ inline meetRivals(a) {
       done;
       /* It keeps its log until the winner has the later epoch. */
       when(joins && isLater(j, a))
+        onLeaving(a, j);
         printf("  %d leaves its cluster for that of %d\n", a, j);
         when(DISKS && with(SETTING_ASIDE)) add(replica[a].setAside, clusterOf(a).bootstrap) done;
         leaveCluster(a);

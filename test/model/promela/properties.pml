@@ -81,6 +81,11 @@ inline onLoss(a, b) {
   check(DATA_WINS, !clusterOf(a).hasData || clusterOf(b).hasData && !(isYoung(b) && isOlder(a, b)))
 }
 
+/* The replica `a` leaves its cluster for that of `b`. Only an operator may give up another history. */
+inline onLeaving(a, b) {
+  check(DATA_WINS, !clusterOf(a).hasData || areRelated(a, b))
+}
+
 /* The cluster `c` grants. */
 inline onGrant() {
   add(granting, c);

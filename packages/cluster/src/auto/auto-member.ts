@@ -276,6 +276,7 @@ export class AutoMember implements Component, PollListener {
   status(): ReplicaStatus {
     const { id, state, election } = this.#parts
     const { configuration } = state
+    const firstEpoch = configuration === undefined ? 0 : firstEpochOf(configuration.settings)
     return {
       id,
       cluster: this.cluster,
@@ -287,7 +288,8 @@ export class AutoMember implements Component, PollListener {
       isClaiming: this.search?.claim !== undefined,
       isPinned: this.isPinned,
       sessionTimeoutMs: this.#options.maxTimeoutMs(),
-      firstEpoch: configuration === undefined ? 0 : firstEpochOf(configuration.settings),
+      firstEpoch,
+      hasLostYoung: this.meetings.hasLostYoung(firstEpoch),
       wallMs: Math.max(0, Math.floor(this.replica?.listing.wallMs(this.now) ?? 0)),
       contents: contentsOf(state, (election.leader ?? id) !== id),
       ...(this.leadership?.status(this.now) ?? { permitMs: 0, isAnchor: false, epochValidMs: 0 }),

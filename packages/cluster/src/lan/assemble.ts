@@ -17,6 +17,7 @@ import { FirstDevice } from './first-device.ts'
 import { fleetRules } from './fleet.ts'
 import { JoinChoice } from './join-choice.ts'
 import { LanSearch } from './lan-search.ts'
+import { MistakenFirst } from './mistaken-first.ts'
 import { NetworkChoice } from './network-choice.ts'
 import { OldImage } from './old-image.ts'
 import { isOvertaken } from './overtaken-runs.ts'
@@ -40,8 +41,8 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
   const expect = typeof bootstrap === 'object' ? bootstrap.expect : 0
   const runningTime = voter ? new RunningTime(parts, hints, ports.stored) : undefined
   const devices = bootstrap === 'auto' ? undefined : deviceRules(parts, ports, expect, runningTime)
-  const { choice, oldImage, first } = devices ?? {}
-  const networks = ports.lan && new NetworkChoice(parts, ports, options, hints, first)
+  const { choice, oldImage, first, mistaken } = devices ?? {}
+  const networks = ports.lan && new NetworkChoice(parts, ports, options, hints, mistaken)
   const diverged = new Diverged(parts, parts.inbox)
   const restoredIndex = state.log.last.index
   const isIdleImage = () =>
@@ -50,7 +51,7 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
   // The first rule that names a cause wins.
   const rules = ports.damage
     ? [damagedRule(choice)]
-    : [oldImage ?? [], first ?? [], survivor, diverged].flat()
+    : [oldImage ?? [], mistaken ?? [], survivor, diverged].flat()
   const rejoin = new Rejoin(parts, ports, ports.rejoin ? rules : [], first)
   const guards: Guard[] = [
     new LanSearch(id, timing, expect > 1, ports.address),
@@ -61,10 +62,11 @@ export function lanRules(parts: LanParts, ports: Ports, options: ClusterOptions)
     networks,
     survivor,
     guards,
-    dataComponents: [choice, oldImage, first, diverged, rejoin],
+    dataComponents: [choice, oldImage, first, mistaken, diverged, rejoin],
     voterComponents: runningTime ? [runningTime, new UnmetVoters(parts, ports.stored)] : [],
     fleet: runningTime && fleetRules(parts, runningTime, hints),
-    waitReason: () => oldImage?.waitReason ?? diverged.waitReason ?? choice?.waitReason,
+    waitReason: () =>
+      oldImage?.waitReason ?? diverged.waitReason ?? mistaken?.waitReason ?? choice?.waitReason,
     isHeldBack: () => (oldImage?.waitReason ?? diverged.waitReason) !== undefined,
     diverged,
     termEnds: () => termEndsOf(state),
@@ -86,6 +88,7 @@ function deviceRules(parts: LanParts, ports: Ports, expect: number, runningTime?
   const choice = new JoinChoice(parts, polls.poll, (ports.damage ?? ports.rejoined) !== undefined)
   const oldImage = new OldImage(parts, { inbox, poll: polls.poll, bootCounter: boot })
   const first = runningTime && new FirstDevice(parts, runningTime, ports, expect)
+  const mistaken = first && new MistakenFirst(parts, first, parts.operatorChoice, ports)
   // The image may be from before the second device came.
   const onAnswer = () => oldImage.waitReason !== undefined && first?.onSeveral()
   polls.listeners.push(choice, oldImage, { onAnswer })
@@ -93,9 +96,9 @@ function deviceRules(parts: LanParts, ports: Ports, expect: number, runningTime?
     boot,
     configurationIndex: state.log.configurationIndex,
     isOvertaken: poll !== undefined && isOvertaken(state, poll),
-    mayYield: first?.mayYield ?? false,
+    mayYield: mistaken?.mayYield ?? false,
   })
-  return { choice, oldImage, first, describe }
+  return { choice, oldImage, first, mistaken, describe }
 }
 
 /** The tags in which a device differs from other peers. */

@@ -5,13 +5,11 @@
 import type { Ports, Term } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
 import { type Configuration, epochOf } from '@quorate/replicated-state'
-import type { RejoinCause } from '../contract/cluster.ts'
 import { isCommand } from '../members/is-command.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { StoredDevices } from '../wire/generated/stored.js'
-import { decodeTags, type Tags } from '../wire/tags.ts'
-import type { LeaderAnswer, RejoinRule } from './rejoin-rule.ts'
+import { decodeTags } from '../wire/tags.ts'
 import type { RunningTime } from './running-time.ts'
 
 const valueName = 'devices'
@@ -21,7 +19,7 @@ const joinedWarning =
   'name, which may come to need its vote; if you meant to start another, call peer.leave() on each ' +
   'new device in turn, delete their storage directories, and use another cluster name or secret'
 
-export class FirstDevice implements Component, RejoinRule {
+export class FirstDevice implements Component {
   hasHadSeveral: boolean
   readonly #parts: ClusterParts
   readonly #runningTime: RunningTime
@@ -50,18 +48,6 @@ export class FirstDevice implements Component, RejoinRule {
   get mayYield(): boolean {
     const { mayRejoin } = this.#parts.localStatus
     return mayRejoin && this.#aloneIn !== undefined && this.#runningTime.isYoung
-  }
-
-  asks(_member: Member, { clusterId }: Tags): boolean {
-    return this.mayYield && clusterId !== this.#parts.localStatus.clusterId
-  }
-
-  causeToJoin(leader: LeaderAnswer): RejoinCause | undefined {
-    const { localStatus, membership } = this.#parts
-    // A learner that gossip has not listed yet may be a second device, and already have the log.
-    if (localStatus.learners.some((id) => membership.get(id) === undefined)) return undefined
-    const isOther = leader.cluster !== localStatus.clusterId
-    return this.mayYield && isOther && leader.hasHadSeveral ? 'mistaken-first' : undefined
   }
 
   onConfiguration(configuration: Configuration): void {

@@ -13,7 +13,7 @@ import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { decodeCensus } from '../wire/census.ts'
 import { datagramKinds } from '../wire/datagram-kinds.ts'
-import type { FirstDevice } from './first-device.ts'
+import type { MistakenFirst } from './mistaken-first.ts'
 import { type Network, nextNetwork } from './next-network.ts'
 
 /** A patient move needs this many searches in a row. */
@@ -29,7 +29,7 @@ export class NetworkChoice implements Component {
   readonly #name: string
   readonly #boot: string
   readonly #hints: VoterHints
-  readonly #first: FirstDevice | undefined
+  readonly #first: MistakenFirst | undefined
   /** The series of searches; undefined while the peer needs none. `nextAt` is unset during a search. */
   #series: { readonly firstAt: Instant; nextAt: Instant | undefined } | undefined
   #searches = 0
@@ -43,7 +43,7 @@ export class NetworkChoice implements Component {
     { boot }: Ports,
     { cluster }: ClusterOptions,
     hints: VoterHints,
-    first?: FirstDevice,
+    first?: MistakenFirst,
   ) {
     this.#parts = parts
     this.#name = cluster

@@ -71,6 +71,7 @@ export function decodeCensus(name: string, wire: Census | undefined): CensusMess
     epochValidMs,
     firstEpoch,
     wallMs,
+    hasLostYoung: wire.hasLostYoung,
     contents: contentsByNumber[wire.contents] ?? 'unknown',
   }
   const rest = { kept: decodeClusterId(wire.kept), ...(wire.device && { device: wire.device }) }

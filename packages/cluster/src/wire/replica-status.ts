@@ -37,6 +37,8 @@ export interface ReplicaStatus {
   /** The epoch of the empty bootstrap that its data descends from; 0 if its log does not say. */
   readonly firstEpoch: number
   readonly contents: Contents
+  /** Whether its cluster has lost against older data during its probation, which then never ends. */
+  readonly hasLostYoung: boolean
   /** Its wall clock; 0 unless it is a replica that reports it. */
   readonly wallMs: number
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { FirstDevice } from '../../src/lan/first-device.ts'
+import { MistakenFirst } from '../../src/lan/mistaken-first.ts'
 import { memberWith, partsWith, portsWith } from '../builder.ts'
 
 const clusterId = 'c0'.repeat(16)
@@ -21,7 +22,7 @@ function run(values = new Map(), term?: number, isDurable = true) {
   first.onConfiguration(alone)
   parts.election.term++
   first.onElection()
-  return { first, values, members }
+  return { first, values, members, parts }
 }
 
 function learner(tags: object, metadata = {}) {
@@ -62,7 +63,8 @@ describe('the first device of a cluster', () => {
   })
 
   it('waits until gossip has listed a learner, which may be a second device', () => {
-    const { first, members } = run()
+    const { members, parts, ...device } = run()
+    const first = new MistakenFirst(parts, device.first, { kept: () => 'other' }, {})
     const leader = { cluster: 'other', hasHadSeveral: true }
     assert.equal(first.causeToJoin(leader), undefined)
     members.set('b', learner({ isObserver: true }, { 'quorate.command': true }))

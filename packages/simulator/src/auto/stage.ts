@@ -1,5 +1,6 @@
 /** Automatic replicas on an external list, with the steps that scenarios about that list share. */
 import { type Address, lanTiming } from '@quorate/kernel'
+import { holds } from '../checkers/auto/holders.ts'
 import type { Plan } from '../faults/plan.ts'
 import type { SimulatedPeer } from '../peer.ts'
 import type { Scenario } from '../scenarios/scenario.ts'
@@ -68,6 +69,28 @@ export class Stage {
   expectHealing(): void {
     this.run.expectHealing()
     this.script.run(1_000)
+  }
+
+  /** Fails unless the winners soon write, while the losers hold nothing and have their own keys. */
+  expectStopped(losers: readonly SimulatedPeer[], winners: readonly SimulatedPeer[]): void {
+    const { script } = this
+    const asks = (peer: SimulatedPeer) => /quorate keep/.test(script.of(peer).waitReason ?? '')
+    script.until('the losers ask for an operator', () => losers.every(asks), 25_000)
+    this.run.healing.expectWithin(25_000, winners)
+    script.run(5_000)
+    for (const peer of losers) {
+      script.check(asks(peer) && !holds(script.runOf(peer)), `${peer.name} holds nothing`)
+      const { tree, log } = script.of(peer).state
+      script.check(tree.size > 0 || log.last.index > 1, `${peer.name} has its data`)
+    }
+  }
+
+  /** Runs `quorate keep` for this peer's cluster, and fails unless all replicas then write to it. */
+  keep(peer: SimulatedPeer): void {
+    const { script, run } = this
+    run.keep(script.runOf(peer), script.of(peer).clusterId ?? '')
+    run.healing.expectWithin(25_000, run.orchestrator.replicas)
+    script.run(100)
   }
 
   leads(peer: SimulatedPeer): boolean {

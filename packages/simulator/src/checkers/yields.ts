@@ -1,6 +1,7 @@
 /**
  * R2: a cluster yields only if it has never had a second device and has run for less than ten minutes,
  * and only to a cluster that has had several devices. A device counts once it has had a session.
+ * With a lasting key, it yields only by an operator's choice.
  * R3: only a peer that has started from an old image holds back as one.
  */
 import type { ClusterNotice } from '@quorate/cluster'
@@ -22,6 +23,7 @@ interface History {
 export class Yields implements Observer {
   readonly #simulation: Simulation
   readonly #clusters = new Map<string | undefined, History>()
+  readonly #withData = new Set<string | undefined>()
   readonly #sessions = new Map<ProcessRun, { readonly history: History; readonly at: number }>()
 
   constructor(simulation: Simulation) {
@@ -42,7 +44,11 @@ export class Yields implements Observer {
   }
 
   readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
-    if (notice.type === 'session') {
+    if (notice.type === 'applied') {
+      // Only the keys at the top level are lasting ones here.
+      if (notice.batch.changes.some(({ path }) => path.lastIndexOf('/') === 0))
+        this.#withData.add(run.host.cluster.clusterId)
+    } else if (notice.type === 'session') {
       this.onEnd(run)
       if (notice.status === 'opened') this.#onSession(run)
     } else if (notice.type === 'mark' && notice.mark === 'old-image-found') {
@@ -51,7 +57,11 @@ export class Yields implements Observer {
     } else if (notice.type === 'rejoining' && notice.cause === 'mistaken-first') {
       this.onEnd(run)
       const { leaves, joins } = notice.request
-      const fault = faultOf(this.#historyOf(leaves), this.#historyOf(joins))
+      const isChosen = this.#simulation.keptClusters.has(joins ?? '')
+      const fault =
+        this.#withData.has(leaves) && !isChosen
+          ? 'its cluster has lasting keys'
+          : faultOf(this.#historyOf(leaves), this.#historyOf(joins))
       if (fault !== undefined) this.#simulation.report('R2', `${run.name} yields, but ${fault}`)
     }
   }

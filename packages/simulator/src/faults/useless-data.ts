@@ -6,6 +6,7 @@ import { LeaderLeases } from '../checkers/raft/leases.ts'
 import { Rejoins } from '../checkers/rejoins.ts'
 import { Yields } from '../checkers/yields.ts'
 import type { DiskImage, SimulatedPeer } from '../peer.ts'
+import { dispatch } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
 import { calm } from '../world/topology.ts'
 import { bounds } from './plan.ts'
@@ -41,7 +42,14 @@ export class UselessData {
       spare.length > 0 && world.chance(0.6) ? this.#restore(...world.pick(spare)) : this.#flash()
     topology.weather = { ...calm, loss: world.between(0, 0.1) }
     const hasJoined = () => peer.setAside.length > 0 && peer.run?.host.isSessionHeld === true
-    if (simulation.until(hasJoined, bounds.livenessMs)) return
+    const adviceOf = () => /quorate keep (\w+)/.exec(peer.run?.host.cluster.waitReason ?? '')?.[1]
+    simulation.until(() => hasJoined() || adviceOf() !== undefined, bounds.livenessMs)
+    const cluster = adviceOf()
+    if (cluster !== undefined && peer.run !== undefined) {
+      simulation.keptClusters.add(cluster)
+      dispatch(peer.run, { type: 'keep-cluster', cluster })
+    }
+    if (simulation.until(hasJoined, cluster === undefined ? 0 : bounds.livenessMs)) return
     simulation.report('V1', `${peer.name} has not rejoined within ${bounds.livenessMs} ms`)
   }
 
@@ -75,6 +83,9 @@ export class UselessData {
       topology.cut(peer.machine, machine)
     }
     this.#awaitSession(peer)
+    const operation = { type: 'set', path: '/till', value: Uint8Array.of(1) } as const
+    if (peer.run !== undefined && world.chance(0.5))
+      dispatch(peer.run, { type: 'operate', operations: [{ id: -1, operation }] })
     world.runUntil(world.now + world.between(0, 5_000))
     topology.healAll()
     return peer

@@ -153,6 +153,12 @@ async function mistakenFirst(shop: Shop): Promise<void> {
   device.powerOn()
   await shop.until(`${device.name} starts a second cluster`, () => device.id !== id)
   shop.lan.heal()
+  // It has written a key, so it waits for the operator. A choice reaches it only once they have met.
+  const other = shop.devices[1] as Device
+  for (let left = 30; left > 0 && device.cluster !== other.cluster; left--) {
+    await other.operate({ type: 'keep' })
+    await delay(2_000)
+  }
   await takesOwnPlace(shop, device, id, 'after a mistaken --first')
   endExcuse()
 }

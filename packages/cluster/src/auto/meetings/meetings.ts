@@ -12,8 +12,8 @@
  * 3. c keeps its log until a or b reports a leader and an epoch above c's (`mayLeaveFor`), so that
  *    later fencing tokens exceed those that c gave out. Then c joins them.
  *
- * If both clusters had data, and the younger one had run for ten minutes, joining would drop writes
- * that an application relies on. The losing side then only stops, and `#report` asks for an operator.
+ * If both clusters had data, joining would drop acknowledged writes, however young the loser is.
+ * The losing side then only stops, and `#report` asks for an operator.
  */
 
 import {
@@ -28,6 +28,7 @@ import { type Census, promiseMsOf } from '../../census/census.ts'
 import { isGone } from '../../members/is-gone.ts'
 import type { ClusterParts } from '../../routing/parts.ts'
 import type { ClusterName, ReplicaStatus } from '../../wire/replica-status.ts'
+import { readLoss, storeLoss } from '../../wire/stored-loss.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
 import type { Listing } from '../listing.ts'
@@ -42,7 +43,7 @@ const maxPolled = 3
 
 export interface MeetingsOptions {
   readonly parts: ClusterParts
-  readonly ports: Pick<Ports, 'address' | 'storage'>
+  readonly ports: Pick<Ports, 'address' | 'storage' | 'stored'>
   /** Undefined with `expect`. */
   readonly census: Census | undefined
   /** Only at a replica. */
@@ -65,13 +66,20 @@ export class Meetings {
   /** A few live members of other clusters, voters first. */
   #foreign: readonly Address[] = []
   #reported: string | undefined
+  /** The first epoch of this peer's cluster, if that has lost while it was young. Otherwise 0. */
+  #lostEpoch: number
 
   constructor(options: MeetingsOptions) {
     const { parts, listing, census } = options
     this.#options = options
+    this.#lostEpoch = readLoss(options.ports.stored).firstEpoch
     this.choice = new OperatorChoice(parts.timing)
     const shared = { parts, address: options.ports.address, rivals: this.rivals }
     this.volume = listing && census && new ForeignVolume({ ...shared, listing, census })
+  }
+
+  hasLostYoung(firstEpoch: number): boolean {
+    return firstEpoch > 0 && firstEpoch === this.#lostEpoch
   }
 
   circumstances(now: Instant): Circumstances {
@@ -95,6 +103,8 @@ export class Meetings {
     const { parts, census } = this.#options
     const { state, timing } = parts
     const { rivals } = this
+    const kept = this.choice.kept(now)
+    if (kept !== undefined && kept === state.configuration?.foundingId) this.#setLost(0)
     const wait = this.volume?.judge(() => this.#ownSide(now), now)
     if (rivals.isEmpty && this.#foreign.length === 0 && wait === undefined) {
       if (this.hasMet && state.session !== undefined) this.clear()
@@ -106,7 +116,13 @@ export class Meetings {
     census?.examine(new Set([...this.#foreign, ...rivals.addresses]), now)
     const own = this.#ownSide(now)
     this.verdict = rivals.judge(own, promiseMsOf(timing)) ?? wait
+    if (this.verdict?.isYoung) this.#setLost(own.status.firstEpoch)
     if (this.verdict?.joins === false) this.#report(own.status.cluster?.id ?? '', this.verdict)
+  }
+
+  #setLost(firstEpoch: number): void {
+    if (firstEpoch !== this.#lostEpoch) storeLoss(this.#options.parts.context, { firstEpoch })
+    this.#lostEpoch = firstEpoch
   }
 
   #ownSide(now: Instant): OwnSide {

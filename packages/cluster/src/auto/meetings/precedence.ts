@@ -6,7 +6,7 @@ import * as clause from '../clauses/index.ts'
 /** For this long after an empty bootstrap, a cluster counts as an accident if it meets older data. */
 export const probationMs = 600_000
 
-export type Contender = Pick<ReplicaStatus, 'cluster' | 'firstEpoch' | 'contents'>
+export type Contender = Pick<ReplicaStatus, 'cluster' | 'firstEpoch' | 'contents' | 'hasLostYoung'>
 
 export interface Circumstances {
   readonly wallMs: number
@@ -19,7 +19,7 @@ export interface Ruling {
   /**
    * - `operator`: an operator has chosen one of the two.
    * - `empty`: the loser has no lasting keys.
-   * - `probation`: the loser was bootstrapped empty minutes ago, when the winner's data already existed.
+   * - `probation`: the loser was bootstrapped empty minutes before they first met, when the winner's data already existed.
    * - `epoch`: they have a common past, and the winner has the later epoch.
    * - `arbitrary`: both have a long history of their own.
    * - `undecided`: it depends on whether a cluster is empty, which its follower cannot tell.
@@ -43,7 +43,9 @@ export function ruling(a: Contender, b: Contender, { wallMs, kept }: Circumstanc
     return { isWon: younger === 'none' ? isOlder : !isOlder, reason: 'empty' }
   }
   if (older === 'unknown' || younger === 'unknown') return { isWon: isOlder, reason: 'undecided' }
-  const youngerAgeMs = wallMs - Math.max(a.firstEpoch, b.firstEpoch)
+  const { firstEpoch, hasLostYoung } = isOlder ? b : a
+  // A loser that waits for an operator must not become the winner by waiting.
+  const youngerAgeMs = hasLostYoung ? 0 : wallMs - firstEpoch
   // After the probation, the younger one is what applications have most likely been using.
   return clause.probation({ youngerAgeMs, probationMs })
     ? { isWon: isOlder, reason: 'probation' }

@@ -17,6 +17,8 @@ export interface Verdict {
   readonly joins: boolean
   /** Whether this peer's cluster would win, but most of its list is in the rival's. */
   readonly isOutnumbered?: true
+  /** Whether this peer's cluster has lost because it is young. */
+  readonly isYoung?: true
 }
 
 export interface OwnSide extends Circumstances {
@@ -102,7 +104,8 @@ export class Rivals {
       const verdict = verdictOn(status, heardAt - ledAt < electionMs, side)
       if (verdict !== undefined && (found === undefined || verdict.joins)) found = verdict
     }
-    this.#hasDiverged ||= found?.joins === false
+    // A stop for older data says nothing about a later recovery of this peer's own cluster.
+    this.#hasDiverged ||= found?.joins === false && found.isYoung !== true
     return found
   }
 }
@@ -128,9 +131,10 @@ function verdictOn(rival: ReplicaStatus, isWorking: boolean, own: OwnSide): Verd
       ? { rival, joins: true }
       : undefined
   }
+  if (reason === 'probation') return { rival, joins: false, isYoung: true }
   // A cluster that went on after the other began has acknowledged writes that the other lacks.
   const hasDiverged = status.isPinned || own.workedAtWallMs > (rival.cluster?.epoch ?? 0)
-  const mayJoin = reason === 'epoch' ? !hasDiverged : reason !== 'arbitrary'
+  const mayJoin = reason === 'epoch' ? !hasDiverged : reason === 'empty'
   // A cluster with `expect` counts its epochs, so its tokens are lower than this one's.
   return { rival, joins: mayJoin && isAutomatic(rival) }
 }

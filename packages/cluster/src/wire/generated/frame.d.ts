@@ -210,6 +210,7 @@ export interface Census {
     contents: number;
     kept: Uint8Array<ArrayBuffer>;
     wallMs: number;
+    hasLostYoung: boolean;
     device?: Device;
 }
 export declare namespace Census {

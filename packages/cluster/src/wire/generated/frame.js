@@ -1506,6 +1506,10 @@ export var Census;
                     w.uint32(216);
                     w.uint64Number(obj.wallMs);
                 }
+                if ((obj.hasLostYoung != null && obj.hasLostYoung !== false)) {
+                    w.uint32(224);
+                    w.bool(obj.hasLostYoung);
+                }
                 if (obj.device != null) {
                     w.uint32(322);
                     Device.codec().encode(obj.device, w);
@@ -1541,7 +1545,8 @@ export var Census;
                     firstEpoch: 0,
                     contents: 0,
                     kept: nothing,
-                    wallMs: 0
+                    wallMs: 0,
+                    hasLostYoung: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -1653,6 +1658,10 @@ export var Census;
                         }
                         case 27: {
                             obj.wallMs = reader.uint64Number();
+                            break;
+                        }
+                        case 28: {
+                            obj.hasLostYoung = reader.bool();
                             break;
                         }
                         case 40: {

@@ -36,3 +36,13 @@ export declare namespace StoredDevices {
     function encode(obj: Partial<StoredDevices>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<StoredDevices>): StoredDevices;
 }
+export interface StoredLoss {
+    firstEpoch: number;
+    loser: string;
+    winner: string;
+}
+export declare namespace StoredLoss {
+    const codec: () => Codec<StoredLoss, Partial<StoredLoss>>;
+    function encode(obj: Partial<StoredLoss>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<StoredLoss>): StoredLoss;
+}

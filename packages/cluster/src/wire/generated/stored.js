@@ -240,3 +240,69 @@ export var StoredDevices;
     }
     StoredDevices.decode = decode;
 })(StoredDevices || (StoredDevices = {}));
+export var StoredLoss;
+(function (StoredLoss) {
+    let _codec;
+    StoredLoss.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.firstEpoch != null && obj.firstEpoch !== 0)) {
+                    w.uint32(8);
+                    w.uint64Number(obj.firstEpoch);
+                }
+                if ((obj.loser != null && obj.loser !== '')) {
+                    w.uint32(18);
+                    w.string(obj.loser);
+                }
+                if ((obj.winner != null && obj.winner !== '')) {
+                    w.uint32(26);
+                    w.string(obj.winner);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    firstEpoch: 0,
+                    loser: '',
+                    winner: ''
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.firstEpoch = reader.uint64Number();
+                            break;
+                        }
+                        case 2: {
+                            obj.loser = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.winner = reader.string();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, StoredLoss.codec());
+    }
+    StoredLoss.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, StoredLoss.codec(), opts);
+    }
+    StoredLoss.decode = decode;
+})(StoredLoss || (StoredLoss = {}));

@@ -29,8 +29,9 @@ const both = (a: ReplicaStatus, b: ReplicaStatus, more?: Partial<OwnSide>) => [
 describe('when two clusters meet', () => {
   const old = cluster('old', dayAgo)
 
-  it('one that was bootstrapped minutes ago joins the older', () => {
-    assert.deepEqual(both(old, cluster('new', minuteAgo)), ['stays', 'joins'])
+  it('one that was bootstrapped minutes ago stops for the older, and keeps its keys', () => {
+    assert.deepEqual(both(old, cluster('new', minuteAgo)), ['stays', 'stops'])
+    assert.deepEqual(both(old, cluster('new', hourAgo, { hasLostYoung: true })), ['stays', 'stops'])
     assert.deepEqual(both(old, cluster('new', wallMs - probationMs)), ['stops', 'stays'])
   })
 
@@ -62,7 +63,7 @@ describe('when two clusters meet', () => {
   })
 
   it('a cluster of release 0.2.0 counts as the older', () => {
-    assert.deepEqual(both({ ...old, firstEpoch: 0 }, cluster('new', minuteAgo)), ['stays', 'joins'])
+    assert.deepEqual(both({ ...old, firstEpoch: 0 }, cluster('new', minuteAgo)), ['stays', 'stops'])
   })
 
   it('older data without a leader does not stop a cluster with data', () => {

@@ -1,7 +1,6 @@
 /**
  * A6: a replica gives up a log with lasting keys only for a working cluster that descends from the same
- * bootstrap, or from an earlier one and has lasting keys too, unless an operator has chosen. No run is
- * long enough for a younger cluster to have a history of its own.
+ * bootstrap, unless an operator has chosen.
  */
 import { type ClusterNotice, firstEpochOf } from '@quorate/cluster'
 import type { Observer } from '../../observe/observer.ts'
@@ -23,8 +22,6 @@ export class DataWins implements Observer {
   readonly #clusters = new Map<string | undefined, Cluster>()
   /** The cluster in which each process last applied a lasting key. */
   readonly #dataOf = new Map<ProcessRun, Cluster>()
-  /** The first epochs of the clusters that have had a lasting key. */
-  readonly #withData = new Set<number>()
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
@@ -46,7 +43,6 @@ export class DataWins implements Observer {
       const isLasting = notice.batch.changes.some(({ path }) => path.lastIndexOf('/') === 0)
       if (cluster === undefined || !isLasting) return
       this.#dataOf.set(run, cluster)
-      this.#withData.add(cluster.firstEpoch)
     } else if (notice.type === 'abandoned') this.#onAbandoned(run)
   }
 
@@ -56,11 +52,11 @@ export class DataWins implements Observer {
     if (own === undefined || !run.hasBootstrap || this.kept.size > 0) return
     const oldest = this.#simulation.world.now - answerMs
     const mayWin = (other: Cluster) =>
-      other !== own &&
-      other.ledAt > oldest &&
-      other.firstEpoch <= own.firstEpoch &&
-      this.#withData.has(other.firstEpoch)
+      other !== own && other.ledAt > oldest && other.firstEpoch === own.firstEpoch
     if ([...this.#clusters.values()].some(mayWin)) return
-    this.#simulation.report('A6', `${run.name} gives up its data for a younger or an empty cluster`)
+    this.#simulation.report(
+      'A6',
+      `${run.name} gives up its data for a cluster with another history`,
+    )
   }
 }

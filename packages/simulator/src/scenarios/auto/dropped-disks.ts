@@ -20,6 +20,8 @@ function replaceAndDrop(stage: Stage): SimulatedPeer {
 function expectOneCluster(stage: Stage, dropped: SimulatedPeer, clusterId: string | undefined) {
   const { script } = stage
   stage.expectHealing()
+  stage.expectStopped([dropped], stage.replicas)
+  stage.keep(stage.replicas[0] as SimulatedPeer)
   const hasJoined = () => script.of(dropped).clusterId === clusterId
   script.until('the dropped replica joins the older cluster', hasJoined, 10_000)
   script.check(script.marks('auto-limit-reached') === 0, 'no limit was needed as an excuse')

@@ -194,14 +194,22 @@ export const majoritiesComeLate = [
 ]
 
 export const foreignDiskOnProbation: Scenario = {
-  name: 'a foreign disk of a cluster in its first ten minutes joins the older cluster by itself',
+  name: 'a foreign disk of a cluster in its first ten minutes still loses after them, and after a restart',
   run: (begin) => {
     const mixup = new Mixup(begin, 'external', 10_000)
-    const { script, run } = mixup.stage
+    const { stage, staging, production } = mixup
+    const { script } = stage
     mixup.startProduction()
-    mixup.staging.start()
-    run.healing.expectWithin(20_000, [...mixup.production, mixup.staging])
-    script.run(100)
+    staging.start()
+    stage.expectStopped([staging], production)
+    powerOff(staging, ...production)
+    script.run(660_000)
+    // It leads while the other is gone, and would now win by the last row.
+    staging.start()
+    script.run(1_000)
+    for (const peer of production) peer.start()
+    stage.expectStopped([staging], production)
+    stage.keep(production[0])
     script.check(script.of(mixup.staging).clusterId === mixup.ids.production, 'it has joined')
   },
 }
@@ -222,8 +230,33 @@ export const olderDiskAgainstMajority: Scenario = {
     stage.relist(old)
     script.run(3_000)
     old.start()
-    run.healing.expectWithin(25_000, [old, ...accident])
-    script.run(100)
+    stage.expectStopped(accident, [old])
+    stage.keep(old)
     script.check(script.of(old).clusterId === clusterId, 'all are in the older cluster')
+  },
+}
+
+export const youngLoserWaitsLong: Scenario = {
+  name: 'a young cluster that has stopped does not win by waiting for ten minutes, but can be kept',
+  run: (begin) => {
+    const stage = new Stage(begin, { replicas: 1, store: 'durable' })
+    const { script, run } = stage
+    const [old] = stage.replicas as [SimulatedPeer]
+    powerOff(old)
+    stage.delist(old)
+    const young = run.orchestrator.add()
+    script.until('it leads', () => stage.leads(young), 30_000)
+    const { clusterId } = script.of(young)
+    script.run(3_000)
+    powerOff(young)
+    script.run(540_000)
+    stage.relist(old)
+    script.run(3_000)
+    for (const peer of [old, young]) peer.start()
+    stage.expectStopped([young], [old])
+    script.run(60_000)
+    stage.expectStopped([young], [old])
+    stage.keep(young)
+    script.check(script.of(old).clusterId === clusterId, 'both are in the younger cluster')
   },
 }

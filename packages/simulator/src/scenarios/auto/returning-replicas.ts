@@ -71,12 +71,13 @@ export const returnBesideReplacement: Scenario = {
         script.isolate(observer)
       },
     })
-    const wroteAt = script.now + stage.run.expectHealing()
+    const wroteAt = script.now + stage.run.expectHealing(new Set([leader, other]))
     script.run(1_000)
     const { declaredDeadAt, gaveWayAt } = stage.run.healing
     script.check(wasHolding, 'the observer had a session of the replacement')
     script.check(gaveWayAt - declaredDeadAt > 2.8 * periodMs, 'two waits came first')
     script.check(wroteAt - gaveWayAt > 0.9 * periodMs, 'the third wait followed them')
+    stage.keep(leader)
     script.check(script.of(replacement).clusterId === clusterId, 'the older cluster has won')
   },
 }
@@ -165,7 +166,7 @@ export const suspendedLeaderIsReplaced: Scenario = {
 
 /** Guards `ruling` in cluster/src/auto/meetings/precedence.ts. */
 export const olderDataWins: Scenario = {
-  name: 'a cluster that was bootstrapped during a suspension joins the one with the older data',
+  name: 'a cluster that was bootstrapped during a suspension stops for the older data until it is told to join',
   run: (begin) => {
     const stage = new Stage(begin, { replicas: 1 })
     const { script } = stage
@@ -178,7 +179,8 @@ export const olderDataWins: Scenario = {
     script.run(2_000)
     stage.relist(first)
     script.resume(first)
-    stage.expectHealing()
+    stage.expectStopped([second], [first])
+    stage.keep(first)
     script.check(script.of(second).clusterId === clusterId, 'both are in the older cluster')
   },
 }
@@ -267,7 +269,10 @@ function disksReturnLate(name: string, pending: number): Scenario {
       const late = stage.replicas.slice(1)
       stage.relist(...late)
       for (const peer of late) peer.start()
-      stage.expectHealing()
+      if (pending === 0) {
+        stage.expectStopped([empty], late)
+        stage.keep(late[0] as SimulatedPeer)
+      } else stage.expectHealing()
       script.check(script.of(empty).clusterId === clusterId, 'all are in the cluster with the data')
       script.check(script.marks('auto-operator-chose') === 0, 'no operator was needed')
     },
@@ -275,6 +280,6 @@ function disksReturnLate(name: string, pending: number): Scenario {
 }
 
 export const lateDisks: readonly Scenario[] = [
-  disksReturnLate('an empty replica that has bootstrapped joins the disks that return late', 0),
+  disksReturnLate('an empty replica that has bootstrapped stops for the disks that return late', 0),
   disksReturnLate('an empty replica waits for pending replicas, which may have disks', 2),
 ]

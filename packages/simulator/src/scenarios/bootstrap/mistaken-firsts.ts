@@ -2,6 +2,7 @@
 import { Rejoins } from '../../checkers/rejoins.ts'
 import { Yields } from '../../checkers/yields.ts'
 import type { SimulatedPeer } from '../../peer.ts'
+import { dispatch } from '../../process-run.ts'
 import { awaitRejoin, checkStays, lan, powerOff } from '../fleet.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script, Setting } from '../script.ts'
@@ -107,6 +108,67 @@ export const youngFirstYields: Scenario = {
     script.heal()
     awaitRejoin(script, flashed, 'mistaken-first')
     awaitSession(script, flashed, shop)
+  },
+}
+
+/** Returns a mistaken first start that has written a key, once it has met the shop and stopped. */
+function stopWithKey(script: Script): { shop: Devices; flashed: SimulatedPeer } {
+  const shop = openApart(script, 2)
+  const [flashed] = openApart(script, 1)
+  const operation = { type: 'set', path: '/till', value: Uint8Array.of(1) } as const
+  dispatch(script.runOf(flashed), { type: 'operate', operations: [{ id: -1, operation }] })
+  script.run(500)
+  script.heal()
+  checkStopped(script, flashed)
+  script.check(script.of(flashed).state.tree.size === 1, 'its key can be read')
+  return { shop, flashed }
+}
+
+function checkStopped(script: Script, peer: SimulatedPeer): void {
+  checkStays(script, peer)
+  const { isLeader, isSessionHeld, cluster } = script.runOf(peer).host
+  script.check(!isLeader && !isSessionHeld, 'it holds nothing')
+  script.check(/quorate keep/.test(cluster.waitReason ?? ''), 'it names the command')
+}
+
+function keep(script: Script, chosen: SimulatedPeer): void {
+  const cluster = script.of(chosen).clusterId ?? ''
+  script.simulation.keptClusters.add(cluster)
+  dispatch(script.runOf(chosen), { type: 'keep-cluster', cluster })
+}
+
+export const firstWithKeyStops: Scenario = {
+  name: 'a mistaken first start with a lasting key stops, also after a restart, until the other is kept',
+  run: (begin) => {
+    const script = beginWithSeveral(begin)
+    const { shop, flashed } = stopWithKey(script)
+    powerOff(flashed)
+    script.isolate(flashed)
+    flashed.start()
+    checkStopped(script, flashed)
+    script.heal()
+    script.run(630_000)
+    checkStopped(script, flashed)
+    keep(script, shop[0])
+    awaitRejoin(script, flashed, 'mistaken-first')
+    awaitSession(script, flashed, shop[0])
+  },
+}
+
+export const firstWithKeyIsKept: Scenario = {
+  name: 'a mistaken first start that has stopped can be kept once the other cluster is off',
+  run: (begin) => {
+    const script = beginWithSeveral(begin)
+    const { shop, flashed } = stopWithKey(script)
+    keep(script, flashed)
+    checkStopped(script, flashed)
+    script.run(15_000)
+    powerOff(...shop)
+    checkStopped(script, flashed)
+    keep(script, flashed)
+    awaitSession(script, flashed, flashed)
+    restart(script, flashed)
+    script.check(script.of(flashed).state.tree.size === 1, 'it has its key')
   },
 }
 

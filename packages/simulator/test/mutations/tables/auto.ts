@@ -244,12 +244,8 @@ export const autoMutations: readonly Mutation[] = [
   },
   {
     invariant: 'A6',
-    name: 'the later bootstrap wins against older data',
-    edits: edit(
-      'meetings/precedence',
-      "{ isWon: isOlder, reason: 'probation' }",
-      "{ isWon: !isOlder, reason: 'probation' }",
-    ),
+    name: 'a young cluster with lasting keys joins the older one by itself',
+    edits: edit('meetings/rivals', 'joins: false, isYoung: true', 'joins: true'),
     scenario: olderDataWins,
   },
   {

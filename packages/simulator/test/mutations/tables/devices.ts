@@ -1,5 +1,6 @@
 /** Injected bugs in the decisions on old images and mistaken first starts. `all.ts` explains the rows. */
 import {
+  firstWithKeyStops,
   formerPairStays,
   loneFirstsStay,
   oldFirstStays,
@@ -12,9 +13,22 @@ import {
 import type { Mutation } from '../mutation.ts'
 
 const firstDevice = 'cluster/src/lan/first-device.ts'
+const mistakenFirst = 'cluster/src/lan/mistaken-first.ts'
 const oldImage = 'cluster/src/lan/old-image.ts'
 
 export const deviceMutations: readonly Mutation[] = [
+  {
+    invariant: 'R2',
+    name: 'a mistaken first start gives up its lasting keys by itself',
+    edits: [
+      {
+        file: mistakenFirst,
+        find: "contentsOf(state, false) === 'none'",
+        replace: 'true',
+      },
+    ],
+    scenario: firstWithKeyStops,
+  },
   {
     invariant: 'R2',
     name: 'a cluster forgets its second device in a restart',
@@ -36,7 +50,7 @@ export const deviceMutations: readonly Mutation[] = [
   {
     invariant: 'R2',
     name: 'a cluster yields to a lone leader',
-    edits: [{ file: firstDevice, find: ' && leader.hasHadSeveral', replace: '' }],
+    edits: [{ file: mistakenFirst, find: ' || !leader.hasHadSeveral', replace: '' }],
     scenario: loneFirstsStay,
   },
   {
