@@ -1,8 +1,9 @@
 /** Creates the state machines of one peer, each with its stored state. */
 import { Bootstrap, decodeVote, Election } from '@quorate/election'
-import { assert, type Ports, voteValue } from '@quorate/kernel'
+import { assert, type PeerId, type Ports, voteValue } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
 import { type GrantLimits, ReplicatedState, type SessionId } from '@quorate/replicated-state'
+import { firstRevision } from './bootstrap/first-revision.ts'
 import type { ClusterOptions } from './contract/cluster.ts'
 import { decodeSettings, limitsOf } from './settings/settings.ts'
 import { digestOfId } from './wire/tags.ts'
@@ -30,6 +31,10 @@ export function createMachines(
   const restored = stored?.values.get('founding')
   const { roundMs } = timing
   const membership = new Membership({ cluster, id, address, name, metadata, timing, random, now })
+  const revisionFor = (voters: readonly PeerId[]): number => {
+    const others = voters.filter((voter) => voter !== id).map((voter) => membership.get(voter))
+    return storage.isDurable ? 0 : firstRevision(ports.clock.wall(), others)
+  }
   return {
     membership,
     election: new Election({
@@ -62,7 +67,15 @@ export function createMachines(
     bootstrap:
       typeof bootstrap !== 'object'
         ? undefined
-        : new Bootstrap({ id, expect: bootstrap.expect, settings, random, roundMs, restored }),
+        : new Bootstrap({
+            id,
+            expect: bootstrap.expect,
+            settings,
+            revisionFor,
+            random,
+            roundMs,
+            restored,
+          }),
   }
 }
 

@@ -22,6 +22,7 @@ import { type DiskKind, SimulatedDisk } from './world/disk.ts'
 import { SimulatedLan } from './world/lan.ts'
 import { addressOf } from './world/links.ts'
 import { SimulatedProber } from './world/probes.ts'
+import { wallBaseMs } from './world/replica-list.ts'
 import { SimulatedProcess } from './world/process.ts'
 
 /** What an `exit` listener can find. A process that is writing does so until it has ended. */
@@ -80,6 +81,8 @@ export class SimulatedPeer {
   diskLatencyMs: readonly [number, number] = [0.05, 1]
   /** A disk write that begins before this instant waits for it. */
   diskStalledUntil = 0
+  /** How far the wall clock of the next process run is off. @default up to 1,000 s */
+  wallErrorMs: number | undefined
   /** The options and the release of the next process run. */
   setup: PeerSetup
 
@@ -477,7 +480,7 @@ export class SimulatedPeer {
       cluster: this.#options.cluster,
       clockStart: world.between(1_000, 1_000_000),
       clockRate: world.between(1 - driftBound, 1 + driftBound),
-      wallOffset: world.between(-1_000_000, 1_000_000),
+      wallOffset: wallBaseMs + (this.wallErrorMs ?? world.between(-1_000_000, 1_000_000)),
       stepped: (process) => {
         const run = this.#currentRun
         if (run?.process === process && run !== this.#rejoiningRun) this.#simulation.stepped(run)

@@ -131,12 +131,13 @@ export class ExpectBootstrap implements Component {
           context.persist('bootstrap', effect.token, [valueRecord('founding', effect.bytes)])
           break
         case 'founded': {
-          const { id, voters, settings } = effect
+          const { id, voters, settings, revision = 0 } = effect
           const configuration = {
             foundingId: id,
             voters,
             seats: initialVoterCount(settings),
             settings,
+            ...(revision > 0 && { floor: { revision, sequence: 0 } }),
           }
           context.to('state', { type: 'found', configuration })
           break

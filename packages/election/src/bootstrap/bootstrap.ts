@@ -84,6 +84,7 @@ export class Bootstrap implements Machine<BootstrapInput, BootstrapEffect> {
   readonly #id: PeerId
   readonly #expect: number
   readonly #settings: Uint8Array
+  readonly #revisionFor: BootstrapOptions['revisionFor']
   readonly #random: Random
   readonly #roundMs: number
   #state: BootstrapState = 'free'
@@ -116,6 +117,7 @@ export class Bootstrap implements Machine<BootstrapInput, BootstrapEffect> {
     this.#id = id
     this.#expect = expect
     this.#settings = settings
+    this.#revisionFor = options.revisionFor
     this.#random = random
     this.#roundMs = roundMs
     this.#candidates = new Candidates(id, expect)
@@ -227,7 +229,9 @@ export class Bootstrap implements Machine<BootstrapInput, BootstrapEffect> {
     if (now < turnAt) this.#proposeAt = turnAt
     else if (!this.#isTooMany(now)) {
       this.#mark('founding-proposed')
-      this.#becomeAccepted(this.#candidates.propose(this.#settings, this.#random))
+      const proposal = this.#candidates.propose(this.#settings, this.#random)
+      const revision = this.#revisionFor?.(proposal.voters) ?? 0
+      this.#becomeAccepted(revision > 0 ? { ...proposal, revision } : proposal)
     }
   }
 

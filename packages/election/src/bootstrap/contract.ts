@@ -7,6 +7,8 @@ export interface BootstrapOptions {
   readonly expect: number
   /** The settings that all members must agree on, compared byte by byte. At most 16 KiB. */
   readonly settings: Uint8Array
+  /** The revision for a proposal of these voters. */
+  readonly revisionFor?: (voters: readonly PeerId[]) => number
   readonly random: Random
   readonly roundMs: number
   /** The stored value `founding`. */
@@ -20,6 +22,8 @@ export interface Proposal {
   /** Sorted; the first is the proposer. */
   readonly voters: readonly PeerId[]
   readonly settings: Uint8Array
+  /** The revision at which the cluster starts, chosen by the proposer. @default 0 */
+  readonly revision?: number
 }
 
 export type BootstrapMessage =

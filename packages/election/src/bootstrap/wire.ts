@@ -13,6 +13,8 @@ export const maxSettingsBytes = 16_384
 export const maxAbandoned = 128
 
 const maxIdLength = 128
+/** A fencing token has 48 bits for it. */
+const maxRevision = 2 ** 48
 const maxBytes = maxSettingsBytes + (maxVoters + maxAbandoned) * (4 * maxIdLength)
 
 const states: readonly BootstrapState[] = ['free', 'accepted', 'abandoned', 'installed', 'ratified']
@@ -63,8 +65,8 @@ export function decodeBootstrapRecord(bytes: Uint8Array): BootstrapRecord | unde
 /** The voters are sorted, so that equal sets have equal encodings and none appears twice. */
 function isProposal(proposal: Proposal | undefined): proposal is Proposal {
   if (proposal === undefined) return false
-  const { id, voters, settings } = proposal
-  if (!isProposalId(id) || !isSettings(settings)) return false
+  const { id, voters, settings, revision = 0 } = proposal
+  if (!isProposalId(id) || !isSettings(settings) || revision > maxRevision) return false
   if (voters.length === 0 || voters.length > maxVoters) return false
   return voters.every((voter, i) => voter.length <= maxIdLength && (voters[i - 1] ?? '') < voter)
 }

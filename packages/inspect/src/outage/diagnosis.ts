@@ -94,7 +94,7 @@ function stepsInMemory(facts: Survey, which: string): string[] {
   return [
     resume,
     forcedRecovery(facts, ended) ?? '',
-    'To start with an empty cluster instead, restart all peers. Fencing tokens then restart at 1.',
+    'To start with an empty cluster instead, restart all peers.',
   ]
 }
 

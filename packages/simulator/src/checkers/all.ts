@@ -17,6 +17,7 @@ import { LastWrites } from './last-writes.ts'
 import { Oracle, type OracleListener } from './oracle.ts'
 import { Outvoted } from './outvoted.ts'
 import { Bootstraps } from './raft/bootstraps.ts'
+import { FirstTokens } from './raft/first-tokens.ts'
 import { Identities } from './raft/identities.ts'
 import { LeaderLeases } from './raft/leases.ts'
 import type { Liveness } from './raft/liveness.ts'
@@ -42,6 +43,7 @@ export interface Watched {
 export interface Lasting {
   readonly members: Members
   readonly terms: Terms
+  readonly tokens: FirstTokens
   readonly watches: Watches
 }
 
@@ -64,10 +66,12 @@ export function watchAll(simulation: Simulation, watched: Watched, kept?: Lastin
   )
   const members = kept?.members ?? new Members(simulation, gentleForMs)
   const terms = kept?.terms ?? new Terms(simulation)
+  const tokens = kept?.tokens ?? new FirstTokens(simulation)
   const watches = kept?.watches ?? new Watches(simulation, oracle)
   watches.follow(oracle)
   simulation.watch(
     new Bootstraps(simulation),
+    tokens,
     new Identities(simulation),
     terms,
     new LeaderLeases(simulation),
@@ -93,5 +97,5 @@ export function watchAll(simulation: Simulation, watched: Watched, kept?: Lastin
   )
   if (simulation.plan.isOnLan)
     simulation.watch(new Rejoins(simulation), new Outvoted(simulation), new Yields(simulation))
-  return { members, terms, watches }
+  return { members, terms, tokens, watches }
 }

@@ -33,6 +33,7 @@ export const invariants = [
   'P1',
   'C1',
   'B1',
+  'B2',
   'I1',
   'R1',
   'R2',

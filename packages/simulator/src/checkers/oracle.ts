@@ -83,7 +83,9 @@ interface Draft {
 export class Oracle {
   readonly keys = new Map<string, OracleKey>()
   readonly sessions = new Map<number, OracleSession>()
-  /** The first revision is 1. */
+  /** The revision at which the cluster has started. */
+  base = 0
+  /** Indexed by the distance from `base`. */
   readonly revisions: (Revision | undefined)[] = [undefined]
   /** The outcomes of writes, keyed by the value that they write. */
   readonly fates = new Map<string, OperationOutcome>()
@@ -111,7 +113,11 @@ export class Oracle {
   }
 
   get revision(): number {
-    return this.revisions.length - 1
+    return this.base + this.revisions.length - 1
+  }
+
+  at(revision: number): Revision | undefined {
+    return this.revisions[revision - this.base]
   }
 
   /** The index of the last committed entry. */
@@ -150,6 +156,7 @@ export class Oracle {
         this.#expire()
         return
       case 'configuration': {
+        if (index === 1) this.base = entry.configuration.floor?.revision ?? 0
         const { storeBytes, hasReserve = false, ...rules } = limitsOf(entry.configuration.settings)
         this.#addKeepsExpiry = rules.addKeepsExpiry === true
         this.space.configure(storeBytes, hasReserve, this.keys.values())
@@ -165,7 +172,7 @@ export class Oracle {
   /** The tree after a revision: path → key, for the paths that `matches` accepts. */
   treeAt(revision: number, matches: (path: string) => boolean): Map<string, Change> {
     const tree = new Map<string, Change>()
-    for (const applied of this.revisions.slice(1, revision + 1)) {
+    for (const applied of this.revisions.slice(1, Math.max(0, revision - this.base) + 1)) {
       for (const change of applied?.batch.changes ?? []) {
         if (!matches(change.path)) continue
         if (change.type === 'delete') tree.delete(change.path)

@@ -8,7 +8,7 @@ import type { SimulatedProcess } from './process.ts'
 import type { World } from './world.ts'
 
 /** The wall clocks of the simulation show a time in 2027, each off by up to `skewMs`. */
-const wallBaseMs = 1_800_000_000_000
+export const wallBaseMs = 1_800_000_000_000
 const skewMs = 150
 
 /** More than any two simulated clocks differ in speed. */

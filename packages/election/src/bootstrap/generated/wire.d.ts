@@ -4,6 +4,7 @@ export interface Proposal {
     id: string;
     voters: string[];
     settings: Uint8Array<ArrayBuffer>;
+    revision?: number;
 }
 export declare namespace Proposal {
     const codec: () => Codec<Proposal, Partial<Proposal>>;

@@ -25,6 +25,10 @@ export var Proposal;
                     w.uint32(26);
                     w.bytes(obj.settings);
                 }
+                if (obj.revision != null) {
+                    w.uint32(32);
+                    w.uint64Number(obj.revision);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -51,6 +55,10 @@ export var Proposal;
                         }
                         case 3: {
                             obj.settings = reader.bytes();
+                            break;
+                        }
+                        case 4: {
+                            obj.revision = reader.uint64Number();
                             break;
                         }
                         default: {

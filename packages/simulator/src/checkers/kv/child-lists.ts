@@ -20,8 +20,8 @@ export class ChildLists {
     const list: ChildList = this.#lists.get(path) ?? { keys: new Map(), changed: [] }
     this.#lists.set(path, list)
     const prefix = path === '/' ? path : `${path}/`
-    const { revisions } = this.#oracle
-    while (list.changed.length <= Math.min(revision, revisions.length - 1)) {
+    const { revisions, base } = this.#oracle
+    while (list.changed.length <= Math.min(revision - base, revisions.length - 1)) {
       let hasChanged = false
       for (const change of revisions[list.changed.length]?.batch.changes ?? []) {
         if (change.type === 'update' || !change.path.startsWith(prefix)) continue
@@ -33,6 +33,6 @@ export class ChildLists {
       }
       list.changed.push(hasChanged)
     }
-    return list.changed[revision] === true
+    return list.changed[revision - base] === true
   }
 }

@@ -53,7 +53,7 @@ export class Expiries implements Observer {
     const oracle = this.#oracle()
     for (const { path, ttlMs, timedBy } of oracle.keys.values()) {
       if (ttlMs === undefined) continue
-      const changedAt = oracle.revisions[timedBy.revision]?.committedAt ?? 0
+      const changedAt = oracle.at(timedBy.revision)?.committedAt ?? 0
       const passedMs = world.now - Math.max(changedAt, this.#ledSince)
       if (passedMs <= ttlMs / (1 - plan.timing.driftBound) + graceMs) continue
       const text = `${path} still exists ${passedMs.toFixed(1)} ms after it was last set, or after the last election`

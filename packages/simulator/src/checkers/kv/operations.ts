@@ -67,8 +67,8 @@ export class Operations implements Observer {
   /** Checks that no value is written twice. */
   #readRevisions(): void {
     while (this.#writtenUpTo < this.#oracle.revision) {
-      this.#writtenUpTo++
-      const changes = this.#oracle.revisions[this.#writtenUpTo]?.batch.changes ?? []
+      this.#writtenUpTo = Math.max(this.#writtenUpTo + 1, this.#oracle.base)
+      const changes = this.#oracle.at(this.#writtenUpTo)?.batch.changes ?? []
       for (const { type, value, path } of changes) {
         if (type === 'delete' || path.startsWith(`${counters}/`)) continue
         const written = textOf(value)
@@ -99,13 +99,13 @@ export class Operations implements Observer {
         ? this.#oracle.deletions.some((one) => isSame(one))
         : fate !== undefined && isSame(fate)
     if (isTrue) return
-    this.#simulation.report('S3', this.#describe(write, this.#oracle.revisions[result.revision]))
+    this.#simulation.report('S3', this.#describe(write, this.#oracle.at(result.revision)))
   }
 
   #checkRefusal(write: Write): void {
     const revision = this.#written.get(String(write.number))
     if (revision !== undefined) {
-      this.#simulation.report('S3', this.#describe(write, this.#oracle.revisions[revision]))
+      this.#simulation.report('S3', this.#describe(write, this.#oracle.at(revision)))
       return
     }
     const fate = this.#oracle.fates.get(String(write.number))

@@ -93,7 +93,7 @@ export class Watches implements Observer {
       const { run, position, path } = watcher
       const { revision } = run.host.cluster.state.tree
       if (position === undefined) continue
-      for (let missed = position + 1; missed <= revision; missed++) {
+      for (let missed = Math.max(position, this.#oracle.base) + 1; missed <= revision; missed++) {
         if (!this.#isDue(watcher, missed)) continue
         const text = `the watch of ${path} at ${run.name} never received revision ${missed}`
         this.#simulation.report('W1', text)
@@ -170,7 +170,7 @@ export class Watches implements Observer {
     if (revision <= position) {
       this.#broken(watcher, `receives revision ${revision} after ${position}`)
     }
-    for (let missed = position + 1; missed < revision; missed++) {
+    for (let missed = Math.max(position, this.#oracle.base) + 1; missed < revision; missed++) {
       if (this.#isDue(watcher, missed)) {
         this.#broken(watcher, `receives revision ${revision} but skipped ${missed}`)
       }
@@ -199,7 +199,7 @@ export class Watches implements Observer {
   }
 
   #matching(watcher: Watcher, revision: number): Change[] {
-    const changes = this.#oracle.revisions[revision]?.batch.changes ?? []
+    const changes = this.#oracle.at(revision)?.batch.changes ?? []
     return changes.filter(({ path }) => isSeen(watcher, path))
   }
 

@@ -72,12 +72,12 @@ export class Replicas implements Observer {
   }
 
   #compare(run: ProcessRun, seen: Seen, batch: ChangeBatch): void {
-    if (batch.revision !== seen.revision + 1) {
+    if (batch.revision !== Math.max(seen.revision, this.#oracle.base) + 1) {
       const text = `${run.name} applies revision ${batch.revision} after ${seen.revision}`
       this.#simulation.report('L3', text)
     }
     seen.revision = batch.revision
-    const expected = this.#oracle.revisions[batch.revision]
+    const expected = this.#oracle.at(batch.revision)
     const said = describeBatch(batch)
     if (expected !== undefined && describeBatch(expected.batch) === said) return
     const log = expected === undefined ? 'nothing' : describeBatch(expected.batch)

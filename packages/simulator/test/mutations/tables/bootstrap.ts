@@ -1,4 +1,5 @@
-/** An injected bug that bootstraps a second cluster beside a stalled one. */
+/** Injected bugs in the start of a cluster with `expect`. */
+import { threeVotersRestart } from '../../../src/scenarios/bootstrap/rising-tokens.ts'
 import { faults, type Mutation } from '../mutation.ts'
 
 export const bootstrapMutations: readonly Mutation[] = [
@@ -13,5 +14,17 @@ export const bootstrapMutations: readonly Mutation[] = [
       },
     ],
     plan: { ...faults(), scalesUpDuringStall: true, safetyMs: 4_000 },
+  },
+  {
+    invariant: 'B2',
+    name: 'a cluster in memory starts at revision 0',
+    edits: [
+      {
+        file: 'cluster/src/bootstrap/first-revision.ts',
+        find: 'if (others.some(ignores)) return 0',
+        replace: 'return 0',
+      },
+    ],
+    scenario: threeVotersRestart,
   },
 ]
