@@ -134,10 +134,10 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const forLan = { ...parts, inbox, hints, polls, recoveries, operatorChoice: auto.meetings.choice }
   const lan = isOnLan ? lanRules(forLan, ports, options) : undefined
   polls.listeners.push(auto)
-  const waitReason = () => (auto.isServed ? undefined : (lan?.waitReason() ?? autoWaitReason(auto)))
+  const waitReason = () => waitReasonOf(auto, lan, expectBootstrap)
   const refusals = new Refusals(parts, histories)
   const guarded = { ...parts, lanGuards: lan?.guards ?? [] }
-  const expectBootstrap =
+  const expectBootstrap: ExpectBootstrap | undefined =
     bootstrap && new ExpectBootstrap(guarded, census, bootstrap, ports, options, own)
   const list = isAuto ? ports.list?.kind : undefined
   const leaderWork = new LeaderWork(parts)
@@ -196,6 +196,11 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap, lan }
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
   return { ...parts, ...named, messenger, watchFeed, waitReason, components, ready, lifelines }
+}
+
+function waitReasonOf(auto: AutoMember, lan: Assembly['lan'], expect?: ExpectBootstrap) {
+  if (auto.isServed) return undefined
+  return lan?.waitReason() ?? expect?.waitReason ?? autoWaitReason(auto)
 }
 
 /** A host lists only the processes that run, so its list lacks every stopped voter. */

@@ -1,5 +1,6 @@
 /** Opens the disk, the sockets and the list of replicas, and closes them if a later step fails. */
 import type { RejoinRequest } from '@quorate/kernel'
+import { hasOnlySeeds } from './discovery/listed-sources.ts'
 import { networkSetup } from './network-setup.ts'
 import type { PortsOptions } from './options.ts'
 import { checkSeeds } from './replicas/check-seeds.ts'
@@ -14,10 +15,12 @@ import { takeOver, takeoverMs } from './takeover.ts'
 export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePorts> {
   const setup = await networkSetup(checked)
   const { options, sources, warn } = setup
-  const list = options.list && {
-    ...options.list,
-    kind: listKind(options.listen.host, sources),
-  }
+  const hasList = sources.seeds.length > 0 || !hasOnlySeeds(sources)
+  const list = options.list
+    ? { ...options.list, kind: listKind(options.listen.host, sources) }
+    : options.bootstrap && hasList
+      ? ({ kind: 'external', lagMs: 0, isOnlyForStart: true } as const)
+      : undefined
   const { cluster, storage } = options
   const waitMs = takeoverMs(process.env)
   const diskOptions = storage && { ...storage, cluster, warn: warn('storage') }
@@ -40,8 +43,8 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
     const { pods, address } = ports
     const { entries = [], firstIndex = 1 } = ports.stored ?? {}
     const hasData = damage !== undefined || entries.length > 0 || firstIndex > 1
-    const isReplica = list !== undefined
-    const seeds = hasData ? undefined : await checkSeeds({ sources, address, isReplica })
+    const kind = options.list && list?.kind
+    const seeds = hasData ? undefined : await checkSeeds({ sources, address, kind })
     const listed = { seeds, pods, cluster, address, sources, warn: warn('discovery') }
     ports.list = list && (await ListPort.open({ ...list, ...listed }))
     return ports

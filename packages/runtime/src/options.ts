@@ -78,6 +78,8 @@ export interface PortsOptions {
     /** The pods that match a label selector, from the API server of this pod's cluster. */
     readonly kubernetes?: KubernetesOptions | undefined
   }
+  /** With `{ expect }`, the ports also read the list of peers, if there is one. */
+  readonly bootstrap?: 'auto' | { readonly expect: number } | undefined
   /**
    * Provides the port `list`, for `bootstrap: 'auto'`. `lagMs` is how far the list may lag. If that
    * is only a default (`isLagAssumed`), a list with DNS names also allows for their caches.

@@ -65,6 +65,7 @@ export class SocketPorts implements RuntimePorts {
   address: string
   readonly isForwarded: boolean
   readonly isOnLan: boolean
+  readonly mayBeFound: boolean
   readonly lan: NetworkSearch | undefined
   readonly clock: Clock
   readonly random = seededRandom(randomBytes(4).readUInt32LE())
@@ -93,6 +94,7 @@ export class SocketPorts implements RuntimePorts {
     this.address = setup.addressAt(datagrams.port)
     this.isForwarded = setup.isForwarded
     this.isOnLan = options.onLan !== undefined
+    this.mayBeFound = sources.lan !== undefined || options.listen.port !== 0
     this.clock = options.clock ?? realClock
     this.boot = bootOf(disk)
     this.counters = counters

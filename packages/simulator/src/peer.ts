@@ -22,8 +22,8 @@ import { type DiskKind, SimulatedDisk } from './world/disk.ts'
 import { SimulatedLan } from './world/lan.ts'
 import { addressOf } from './world/links.ts'
 import { SimulatedProber } from './world/probes.ts'
-import { wallBaseMs } from './world/replica-list.ts'
 import { SimulatedProcess } from './world/process.ts'
+import { type SimulatedList, wallBaseMs } from './world/replica-list.ts'
 
 /** What an `exit` listener can find. A process that is writing does so until it has ended. */
 const exits = {
@@ -81,6 +81,8 @@ export class SimulatedPeer {
   diskLatencyMs: readonly [number, number] = [0.05, 1]
   /** A disk write that begins before this instant waits for it. */
   diskStalledUntil = 0
+  /** The list of a peer with `expect`. */
+  seeds: SimulatedList | undefined
   /** How far the wall clock of the next process run is off. @default up to 1,000 s */
   wallErrorMs: number | undefined
   /** The options and the release of the next process run. */
@@ -445,7 +447,8 @@ export class SimulatedPeer {
       streams: links.port(process),
       lifelines: plan.hasLifelines ? lifelines.port(process, warn) : undefined,
       prober,
-      list: list?.port(process, (input) => deliver(input)),
+      mayBeFound: true,
+      list: (list ?? this.seeds)?.port(process, (input) => deliver(input)),
       registerJoiner: () => void list?.joiners.add(process.address),
       gossip: plan.hasGossip ? gossip.port(process) : undefined,
       storage: (this.isDamaged ? this.#newDisk('memory') : this.#disk).open(process),

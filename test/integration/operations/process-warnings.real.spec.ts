@@ -13,17 +13,24 @@ describe('a problem that needs an operator', () => {
 
   it('reaches stderr if there is no logger', async () => {
     const cluster = uniqueCluster('unheard')
-    const bootstrap = { expect: 1 }
-    const alone = await createPeer({ cluster, name: 'alone', bootstrap })
+    const apart = { cluster, bootstrap: { expect: 1 }, discovery: { lan: false } }
+    const alone = await createPeer({ ...apart, name: 'alone' })
     await alone.ready()
     const heard: string[] = []
-    const listening = await createPeer({ cluster, name: 'listening', bootstrap })
+    const listening = await createPeer({ ...apart, name: 'listening' })
     listening.on('refused', ({ reason }) => heard.push(reason))
     listening.on('refused', () => {
       throw new Error('a mistake in it')
     })
     try {
-      await until('both report it', () => heard.length > 0 && warnings.length > 0)
+      await listening.ready()
+      const seeds = [alone.address, listening.address]
+      const logger = { debug() {}, info() {}, warn() {}, error() {} }
+      await using _between = await createPeer({ cluster, discovery: { seeds }, logger })
+      await until(
+        'both report it',
+        () => heard.length > 0 && /listening votes/.test(warnings.join()),
+      )
       await until("the listener's error is reported", () =>
         warnings.some((text) => text.includes('mistake')),
       )

@@ -3,6 +3,7 @@
 #define isLater(a, b) (clusterOf(a).epoch > clusterOf(b).epoch)
 #define isOlder(a, b) (clusterOf(a).bootstrap < clusterOf(b).bootstrap)
 #define areRelated(a, b) (clusterOf(a).bootstrap == clusterOf(b).bootstrap)
+/* The code also keeps a cluster young once it has lost. The model allows more: it may win later. */
 #define isYoung(a) (clusterOf(a).bootstrap > lastOldBootstrap)
 #define isEitherEmpty(a, b) (with(EMPTY_LOSES) && !(clusterOf(a).hasData && clusterOf(b).hasData))
 #define isOnProbation(a, b) (with(PROBATION) && (isYoung(a) || isYoung(b)))

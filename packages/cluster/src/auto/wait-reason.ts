@@ -1,11 +1,10 @@
 /** Explains to an operator what keeps a peer from taking part in an automatic cluster. */
 import type { Address } from '@quorate/kernel'
+import { maxNamed, named } from '../status/named.ts'
 import type { AutoMember } from './auto-member.ts'
 import type { Listing } from './listing.ts'
 import { conflictReason } from './meetings/meetings.ts'
 import type { Replica } from './replica.ts'
-
-const maxNamed = 5
 
 /** Undefined if neither the list nor the census is the cause. */
 export function autoWaitReason(member: AutoMember): string | undefined {
@@ -57,10 +56,4 @@ function silenceReason(silent: readonly Address[], { reading }: Listing): string
     'resume those replicas or check that UDP and TCP reach them, and if their machine is dead, remove them from the list (in Kubernetes: kubectl delete pod --force)'
   const remedies = doubts.length < silent.length ? [remedy] : []
   return [finding, ...remedies, ...doubts.slice(0, maxNamed)].join('; ')
-}
-
-function named(addresses: readonly Address[]): string {
-  const more = addresses.length - maxNamed
-  const first = addresses.toSorted().slice(0, maxNamed).join(', ')
-  return more > 0 ? `${first}, and ${more} more` : first
 }

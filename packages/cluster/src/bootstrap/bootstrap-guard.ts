@@ -10,6 +10,7 @@ import {
   type Instant,
   type PeerId,
   type PeriodTiming,
+  type ProbeResult,
   safetyPeriodOf,
 } from '@quorate/kernel'
 import { type Member, type MembershipInput, reportedMembers } from '@quorate/membership'
@@ -58,9 +59,16 @@ export class BootstrapGuard implements Guard {
     return this.open.filter((at) => census.resultAt(at) !== undefined && !this.#isClear(at))
   }
 
+  /** What the latest probe has found. A peer's answer stands, because it ends the probes. */
+  resultAt(address: Address): ProbeResult | undefined {
+    const id = this.#peers.get(address)
+    return this.#options.census.resultAt(address) ?? (id ? { result: 'peer', id } : undefined)
+  }
+
   onInput(input: ClusterInput, now: Instant): boolean {
     if (input.type === 'moved') this.address = input.address
     if (input.type === 'discovered') return this.add(input.address, now)
+    if (input.type === 'listed') for (const address of input.addresses) this.add(address, now)
     return input.type === 'probed'
   }
 

@@ -23,7 +23,8 @@ import type { ClusterParts } from '../routing/parts.ts'
 import { valueRecord } from '../routing/persistence.ts'
 import { bootstrapRefusal, initialVoterCount } from '../settings/settings.ts'
 import { BootstrapGuard } from './bootstrap-guard.ts'
-import type { Guard } from './guard.ts'
+import { type Guard, lowestOnly } from './guard.ts'
+import { ListGuard } from './list-guard.ts'
 import { RebootstrapGuard } from './rebootstrap-guard.ts'
 
 export class ExpectBootstrap implements Component {
@@ -36,8 +37,11 @@ export class ExpectBootstrap implements Component {
   /** Empty once this peer has a log. */
   #guards: readonly Guard[]
   readonly #rebootstrapGuard: RebootstrapGuard
-  /** Only at a peer that bootstraps with others, or on a LAN. */
+  /** Only where addresses can be probed. */
   #guard: BootstrapGuard | undefined
+  readonly #listGuard: ListGuard | undefined
+  readonly #expect: number
+  #hasEnough = false
   /** A command can come before `start`, which would make the state of a new leader a follower. */
   #hasStarted = false
 
@@ -45,20 +49,31 @@ export class ExpectBootstrap implements Component {
     parts: ClusterParts & { readonly lanGuards: readonly Guard[] },
     census: Census,
     machine: Bootstrap,
-    { address, prober }: Ports,
-    { cluster, bootstrap, looksAround: searchesFirst = true }: ClusterOptions,
+    { address, prober, list, mayBeFound }: Ports,
+    { cluster, bootstrap }: ClusterOptions,
     settings: Uint8Array,
   ) {
     this.#parts = parts
     this.#census = census
     this.#machine = machine
     this.#settings = settings
+    this.#expect = typeof bootstrap === 'object' ? bootstrap.expect : 0
+    const { id, timing, context, membership } = parts
+    const searchesFirst = () => mayBeFound === true || membership.liveCount > 1
     this.#rebootstrapGuard = new RebootstrapGuard({ ...parts, searchesFirst })
-    const needsOthers = typeof bootstrap === 'object' && bootstrap.expect > 1
-    if (prober !== undefined && (needsOthers || parts.lanGuards.length > 0)) {
-      this.#guard = new BootstrapGuard({ address, cluster, timing: parts.timing, census })
-    }
-    this.#guards = [this.#rebootstrapGuard, this.#guard ?? [], parts.lanGuards].flat()
+    this.#guard = prober && new BootstrapGuard({ address, cluster, timing, census })
+    const read = (startedAt: Instant) => context.push({ type: 'read-list', startedAt })
+    const resultAt = (at: Address) => this.#guard?.resultAt(at)
+    this.#listGuard = list && new ListGuard({ address, timing, read, resultAt })
+    const sole = this.#expect === 1 ? lowestOnly(id) : undefined
+    const guards = [this.#rebootstrapGuard, this.#guard, this.#listGuard, sole, ...parts.lanGuards]
+    this.#guards = guards.filter((guard) => guard !== undefined)
+  }
+
+  /** Too few candidates and stalled addresses have their own explanations. */
+  get waitReason(): string | undefined {
+    const isDecisive = this.#guards.length > 0 && this.#hasEnough && this.unanswered.length === 0
+    return isDecisive ? this.#listGuard?.waitReason : undefined
   }
 
   get unanswered(): readonly Address[] {
@@ -104,6 +119,7 @@ export class ExpectBootstrap implements Component {
     if (this.#guards.length === 0) return
     const isJoining = localStatus.clusterId !== undefined
     const { peers, unlike } = localStatus.candidates(members)
+    this.#hasEnough = peers.length >= this.#expect
     const choices = this.#guards.map((guard) => guard.choose(isJoining ? [] : peers, members, now))
     if (isJoining) return
     context.to('bootstrap', {

@@ -10,3 +10,8 @@ export interface Guard {
   /** Which of the waiting peers may bootstrap now. None is waiting while this peer joins a cluster. */
   choose(waiting: readonly PeerId[], members: readonly Member[], now: Instant): readonly PeerId[]
 }
+
+/** Of several waiting peers with `expect: 1`, only the one with the lowest id bootstraps. */
+export function lowestOnly(id: PeerId): Guard {
+  return { choose: (waiting) => (waiting.every((other) => other >= id) ? [id] : []) }
+}

@@ -30,14 +30,14 @@ const searchIntervals = 2
 
 /**
  * How many safety periods to wait for name resolution. A system whose first name server is silent
- * tries the next after 5 s. If names never resolve, candidates that see each other still bootstrap.
+ * tries the next after 5 s. After that, `ListGuard` decides.
  */
 const lookUpPeriods = 2
 
 export interface RebootstrapGuardOptions
   extends Pick<ClusterParts, 'id' | 'timing' | 'localStatus' | 'membership' | 'connections'> {
-  /** Whether candidates search for remaining members before they bootstrap. */
-  readonly searchesFirst: boolean
+  /** Whether a search can find anything. It cannot if no other peer can know this one's address. */
+  readonly searchesFirst: () => boolean
 }
 
 export class RebootstrapGuard implements Guard {
@@ -103,7 +103,7 @@ export class RebootstrapGuard implements Guard {
   #searchesUntil(members: readonly Member[], now: Instant): Instant {
     const { timing, searchesFirst, localStatus, membership } = this.#options
     const { heartbeatMs, probeIntervalMs } = timing
-    if (!searchesFirst || !localStatus.hasBootstrapPeers(members)) {
+    if (!searchesFirst() || !localStatus.hasBootstrapPeers(members)) {
       this.#search = undefined
       return now
     }

@@ -31,12 +31,6 @@ export interface ClusterOptions {
   readonly transport?: TransportName | undefined
   /** The peers that the ports admit. @default all peers */
   readonly allow?: readonly PeerId[] | undefined
-  /**
-   * Whether to search for peers left from a lost cluster before bootstrapping; see `RebootstrapGuard`.
-   *
-   * @default true
-   */
-  readonly looksAround?: boolean | undefined
   /** The application's initial metadata for this peer. */
   readonly metadata?: Uint8Array | undefined
   /** Picks the voter that campaigns first. A cluster's own value wins. @default 'bully' */

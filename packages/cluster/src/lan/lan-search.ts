@@ -69,7 +69,6 @@ export class LanSearch implements Guard {
     this.deadline = this.#isOver ? undefined : now + probeIntervalMs
   }
 
-  /** Returns the peers that may bootstrap. With `expect: 1`, only the one with the lowest id may. */
   choose(waiting: readonly PeerId[], members: readonly Member[]): readonly PeerId[] {
     if (waiting.length === 0) return []
     let seesCluster = false
@@ -81,8 +80,6 @@ export class LanSearch implements Guard {
       else if (isDurable) this.#stored.add(clusterId)
       else seesCluster = true
     }
-    if (!this.#isOver || seesCluster || this.#stored.size > 0) return []
-    if (this.#needsOthers) return waiting
-    return waiting.every((id) => id >= this.#id) ? [this.#id] : []
+    return this.#isOver && !seesCluster && this.#stored.size === 0 ? waiting : []
   }
 }

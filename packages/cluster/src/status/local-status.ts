@@ -193,10 +193,10 @@ export class LocalStatus {
     return candidates(this.#self, members)
   }
 
-  /** Whether this peer expects other peers, and enough of them are waiting to bootstrap. */
+  /** Whether this peer may bootstrap, and enough peers are waiting to bootstrap. */
   hasBootstrapPeers(members: readonly Member[]): boolean {
-    const expect = this.#self.expect ?? 1
-    return expect > 1 && this.candidates(members).peers.length >= expect
+    const { expect } = this.#self
+    return expect !== undefined && this.candidates(members).peers.length >= expect
   }
 
   /** The priorities that the voters gossip; 0 for voters that membership does not know. */

@@ -40,7 +40,7 @@ export class Bench {
     const membership = { members: () => this.members, isAsking: () => this.isAsking }
     const connections = { hasCrashed }
     this.#parts = partsWith({ id: 'me', membership, election, state, localStatus, connections })
-    this.guard = new RebootstrapGuard({ ...this.#parts, searchesFirst })
+    this.guard = new RebootstrapGuard({ ...this.#parts, searchesFirst: () => searchesFirst })
   }
 
   /** Runs the loss detector. Returns the inputs that it queued, and `status` if that changed. */

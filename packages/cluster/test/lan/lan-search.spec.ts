@@ -17,10 +17,9 @@ function searched(intervals = 25, address = '192.168.1.7:7400') {
 }
 
 describe('the search before a first start on a LAN', () => {
-  it('lets the lowest id bootstrap after a safety period', () => {
+  it('lets the waiting peers bootstrap after a safety period', () => {
     assert.deepEqual(searched(24).choose(['b', 'c'], []), [])
-    assert.deepEqual(searched().choose(['b', 'c'], []), ['b'])
-    assert.deepEqual(searched().choose(['a', 'b'], []), [])
+    assert.deepEqual(searched().choose(['b', 'c'], []), ['b', 'c'])
   })
 
   it('lasts a minute on a link-local address', () => {

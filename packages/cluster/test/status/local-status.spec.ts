@@ -118,7 +118,7 @@ describe('local status', () => {
     assert.deepEqual(localStatus.candidates(members), { peers: ['me', 'a'], unlike: 1 })
     assert.ok(!localStatus.hasBootstrapPeers(members))
     assert.ok(localStatus.hasBootstrapPeers([...members, member('f', undefined)]))
-    assert.ok(!new LocalStatus('me', 1, own).hasBootstrapPeers([]), 'it expects no other peer')
+    assert.ok(new LocalStatus('me', 1, own).hasBootstrapPeers([]), 'it expects no other peer')
     assert.deepEqual([...localStatus.wantedLinks(members)], ['a'])
     assert.match(localStatus.conflict(members) ?? '', /^b expects another number/)
     assert.equal(localStatus.conflict(members), undefined)

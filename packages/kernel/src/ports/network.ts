@@ -54,6 +54,8 @@ export type ProbeResult =
   /** The connection was refused, had no route, or was not accepted in time. */
   | {
       readonly result: 'absent'
+      /** Whether the connection was refused. A firewall may have done that for a running peer. */
+      readonly isClosed?: boolean
       /** Whether the address refused both TCP and UDP, which is crash evidence. */
       readonly isRefused?: boolean
       /** The last refused connection began this long after the probe. @default 0 */

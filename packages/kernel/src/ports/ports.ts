@@ -35,7 +35,9 @@ export interface Ports extends RejoinPorts {
   readonly prober?: Prober | undefined
   /** @internal Only with `crashEvidence: 'lifelines'`. */
   readonly lifelines?: Lifelines | undefined
-  /** Needed for `bootstrap: 'auto'`. */
+  /** Whether peers that no list names can find this one, by multicast or its fixed port. @default false */
+  readonly mayBeFound?: boolean
+  /** Needed for `bootstrap: 'auto'`. With `expect`, most of it must answer before a cluster starts. */
   readonly list?: ReplicaList | undefined
   /** Adds this peer to the `joiners` of its host's list. Only a sandbox makes that take a moment. */
   readonly registerJoiner?: (() => void) | undefined

@@ -178,8 +178,8 @@ export interface PeerOptions {
    * `{ expect }` bootstraps once that many peers with this option see each other. They become the
    * initial voters. `expect` must be more than half the number of peers that have the option,
    * because otherwise two clusters could form; in that case no peer bootstraps, and the event
-   * `refused` says why. With 1, the peer bootstraps at once regardless of other peers, so use that
-   * only for a single process. Omit the option to only join.
+   * `refused` says why. It first looks for a live cluster, and waits until most of the list in
+   * `discovery` has answered or refused. Omit the option to only join.
    */
   readonly bootstrap?: 'auto' | { readonly expect: number } | undefined
   /**

@@ -154,7 +154,10 @@ export class AddressProber implements Prober {
       } else if (localErrors.has(error?.code)) this.#retry(probe)
       else if (error?.code === 'ECONNREFUSED' && this.#options.trustsRefusals?.(probe.address)) {
         void this.#confirmRefusal(probe)
-      } else this.#finish(probe, { result: 'absent' })
+      } else {
+        const closed = error?.code === 'ECONNREFUSED' && { isClosed: true }
+        this.#finish(probe, { result: 'absent', ...closed })
+      }
     }
     socket.on('error', onEnd)
     socket.once('end', onEnd)

@@ -1,5 +1,11 @@
 /** Refuses seeds with which every machine would start a cluster of its own. */
-import { type Address, type ListEntry, optionError, parseAddress } from '@quorate/kernel'
+import {
+  type Address,
+  type ListEntry,
+  optionError,
+  parseAddress,
+  type ReplicaList,
+} from '@quorate/kernel'
 import { hasOnlySeeds } from '../discovery/listed-sources.ts'
 import type { DiscoverySources } from '../discovery/options.ts'
 import { within } from '../names/answer.ts'
@@ -15,8 +21,8 @@ export interface CheckSeedsOptions {
   readonly sources: DiscoverySources
   /** This peer's address. */
   readonly address: Address
-  /** Whether the peer has `bootstrap: 'auto'`. */
-  readonly isReplica: boolean
+  /** The kind of its list, if the peer has `bootstrap: 'auto'`. */
+  readonly kind: ReplicaList['kind'] | undefined
   readonly resolver?: NameResolver
 }
 
@@ -27,21 +33,22 @@ export interface CheckSeedsOptions {
  * @throws QuorateError ERR_QUORATE_OPTION
  */
 export async function checkSeeds(options: CheckSeedsOptions): Promise<ListEntry[] | undefined> {
-  const { sources, address, isReplica } = options
+  const { sources, address, kind } = options
   const host = hostOf(address)
   const isLocal = isLoopback(host)
-  if (sources.seeds.length === 0 || !(isLocal || (isReplica && hasOnlySeeds(sources)))) return
+  const mayStartAlone = kind !== undefined && kind !== 'host' && hasOnlySeeds(sources)
+  if (sources.seeds.length === 0 || !(isLocal || mayStartAlone)) return
   const { resolver = nameResolvers({ from: host, systemWaitMs: 1_000 })() } = options
   const read = async (name: Address) => {
     const entry = readEntry(name, { address, resolver }).catch(() => undefined)
     return (await within(entry, lookupMs)) ?? { name, addresses: [], unusable: [] }
   }
   const seeds = await Promise.all(sources.seeds.map(read)).finally(() => resolver.close())
-  if (!isLocal) {
-    if (!areOnlyOwn(seeds, address)) return
+  if (mayStartAlone && areOnlyOwn(seeds, address)) {
     const rule = `all replicas with bootstrap 'auto', because a replica that lists only itself (${address}) starts a cluster beside the others; list a name for several replicas in discovery.dns; for a cluster of one machine, set bootstrap: { expect: 1 } (QUORATE_BOOTSTRAP=1)`
     throw optionError('discovery.seeds', sources.seeds, rule)
   }
+  if (!isLocal) return
   const isElsewhere = (one: Address) =>
     !isLoopback(hostOf(one)) && !isOwnHost(readInterfaces(), '0.0.0.0', hostOf(one))
   for (const { name, addresses, unusable } of seeds) {

@@ -1,4 +1,4 @@
-/** The port through which `bootstrap: 'auto'` reads the list of replicas. */
+/** The port through which a peer with `bootstrap` reads the list of replicas. */
 
 import {
   type Address,
@@ -36,6 +36,8 @@ export interface ListPortOptions {
   readonly kind: ReplicaList['kind']
   readonly lagMs: number
   readonly isLagAssumed?: boolean | undefined
+  /** With `expect`. Discovery then reads the same sources, and reports their problems. */
+  readonly isOnlyForStart?: boolean
   readonly sources: DiscoverySources
   readonly pods?: PodList | undefined
   /** For the list of a host: the seeds, if one of them may be on another machine. */
@@ -139,7 +141,7 @@ export class ListPort implements ReplicaList {
       this.#problem.clear()
       this.#deliver({ type: 'listed', startedAt, ...listed, wallMs: dateNow() })
     } catch (cause) {
-      if (this.#handle === undefined) return
+      if (this.#handle === undefined || this.#options.isOnlyForStart) return
       const text = `the list of replicas cannot be read (${(cause as Error).message}); a running cluster goes on while its replicas reach each other, but no new cluster can start, and a cluster in memory stops if a replica becomes silent too`
       this.#problem.raise(new Error(text, { cause }))
     } finally {

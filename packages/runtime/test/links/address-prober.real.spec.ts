@@ -65,7 +65,7 @@ describe('probing an address', function () {
   it('finds nothing where the connection is refused', async () => {
     const [a, b] = [await record(), await record()]
     await b.ports.close()
-    assert.deepEqual(await finalResult(a, b.ports.address), { result: 'absent' })
+    assert.deepEqual(await finalResult(a, b.ports.address), { result: 'absent', isClosed: true })
   })
 
   it('reports a refusal to a replica only if datagrams are refused too', async () => {

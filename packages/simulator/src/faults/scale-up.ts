@@ -1,11 +1,14 @@
 /**
  * The last phase of some seeds: every running peer stalls while enough new peers start to bootstrap a
- * cluster of their own. It comes after the verdict, on a network without cuts, because new peers that
- * a cut separates from the cluster do bootstrap a second one.
+ * cluster of their own. If they have a list, a partition may hide the cluster as well. Without one, new
+ * peers that a cut separates from the cluster do bootstrap a second one.
  */
 import { Bootstraps } from '../checkers/raft/bootstraps.ts'
+import type { SimulatedPeer } from '../peer.ts'
 import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
+import { addressOf } from '../world/links.ts'
+import { seedsOf } from '../world/replica-list.ts'
 import { bounds } from './plan.ts'
 
 export function scaleUpDuringStall(simulation: Simulation): void {
@@ -21,14 +24,30 @@ export function scaleUpDuringStall(simulation: Simulation): void {
     world.after(stallMs + world.between(0, 500), () => process.resume())
   }
   const added: ProcessRun[] = []
-  for (let i = 1; i <= plan.expect; i++) {
-    const peer = simulation.addPeer(`n${i}`, true)
-    world.after(world.between(0, 500), () => added.push(peer.start()))
-  }
+  const peers = Array.from({ length: plan.expect }, (_, i) => simulation.addPeer(`n${i + 1}`, true))
+  if (!plan.isOnLan && world.chance(0.5)) hideBehindList(simulation, peers, stallMs)
+  for (const peer of peers) world.after(world.between(0, 500), () => added.push(peer.start()))
   world.runUntil(world.now + stallMs + 500)
   const findWaiting = () => added.find(({ host }) => !host.isSessionHeld)
   simulation.until(() => findWaiting() === undefined, bounds.livenessMs)
   const waiting = findWaiting()
   if (waiting === undefined) return
   simulation.report('V1', `${waiting.name} has no session ${bounds.livenessMs} ms after the stall`)
+}
+
+/** Lists the voters and at most as many new peers, and cuts the new peers off for a while. */
+function hideBehindList(
+  simulation: Simulation,
+  added: readonly SimulatedPeer[],
+  forMs: number,
+): void {
+  const { world, topology } = simulation
+  const runs = simulation.runs()
+  const voters = runs.filter(({ id }) => simulation.peers.some((p) => p.voters?.includes(id)))
+  const listed = added.slice(0, voters.length).map(({ machine }) => addressOf(machine, 7_000))
+  const addresses = [...voters.map(({ process }) => process.address), ...listed]
+  simulation.count('scale-up-behind-partition')
+  for (const peer of added) peer.seeds = seedsOf(world, addresses)
+  topology.partition([runs, added].map((side) => side.map(({ machine }) => machine)))
+  world.after(forMs, () => topology.healAll())
 }

@@ -82,7 +82,10 @@ export class SimulatedProber implements Prober {
     }
     probe.reachedAt = now
     const listener = topology.at(probe.address)
-    if (listener === undefined) return this.#refusalOf(probe, to)
+    if (listener === undefined) {
+      const refusal = this.#refusalOf(probe, to)
+      return refusal?.result === 'absent' ? { ...refusal, isClosed: true } : refusal
+    }
     if (listener.isPaused) return { result: 'silent' }
     const isOurs = listener.cluster === this.#process.cluster
     return isOurs ? { result: 'peer', id: listener.id } : { result: 'foreign' }

@@ -149,3 +149,10 @@ export class SimulatedList {
     return this.#versions.findLast(({ at }) => at <= time)?.addresses ?? []
   }
 }
+
+/** The seeds of peers with `expect`. */
+export function seedsOf(world: World, addresses: readonly Address[]): SimulatedList {
+  const list = new SimulatedList(world, { kind: 'fixed', lagMs: 0 })
+  for (const address of addresses) list.add(address)
+  return list
+}

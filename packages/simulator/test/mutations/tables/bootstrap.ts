@@ -1,4 +1,5 @@
 /** Injected bugs in the start of a cluster with `expect`. */
+import { threeBehindPartition } from '../../../src/scenarios/bootstrap/looking-first.ts'
 import { threeVotersRestart } from '../../../src/scenarios/bootstrap/rising-tokens.ts'
 import { faults, type Mutation } from '../mutation.ts'
 
@@ -14,6 +15,18 @@ export const bootstrapMutations: readonly Mutation[] = [
       },
     ],
     plan: { ...faults(), scalesUpDuringStall: true, safetyMs: 4_000 },
+  },
+  {
+    invariant: 'B1',
+    name: 'a listed address that times out counts as having no cluster',
+    edits: [
+      {
+        file: 'cluster/src/bootstrap/list-guard.ts',
+        find: 'probed.isClosed === true',
+        replace: 'true',
+      },
+    ],
+    scenario: threeBehindPartition,
   },
   {
     invariant: 'B2',
