@@ -201,7 +201,8 @@ describe('locks', function () {
         local: {
           get: (path) => peer.state.local.get(path),
           children: (path) => {
-            looks++
+            // One look reads two ranges: the writers, and the readers.
+            looks += 1 / 2
             return peer.state.local.children(path)
           },
         },
