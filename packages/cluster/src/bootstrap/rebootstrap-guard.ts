@@ -4,10 +4,9 @@
  * when they hold nothing (`lossDetector`).
  *
  * - A peer that has seen members of a cluster, but sees none of its voters, does not bootstrap
- *   while one of those members may hold something. This lasts at most a safety period, the new or the old cluster's,
- *   because no
- *   voter is left to extend a session. A member that has gone silent may only be cut off, and may
- *   consider its grants valid until then.
+ *   while one of those members may hold something. This lasts at most the longer of the two
+ *   clusters' safety periods, because no voter is left to extend a session. A member that has gone
+ *   silent may only be cut off, and may consider its grants valid until then.
  * - Candidates that see each other first search for remaining members. They may find each other
  *   before those members find them, and crash evidence may be late or never come. They also may not
  *   have contacted an existing cluster yet: only a few addresses of a list are tried at a time, and
