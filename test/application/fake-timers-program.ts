@@ -63,7 +63,7 @@ const health = { check: () => ++checks > 2, intervalMs: 5 }
 const announcing = services(first, 'service').announce({}, { health })
 assert.ok(Math.abs(Number(await occurrence.promise) - realDateNow()) < dayMs)
 // The scheduler has compared the clocks of the real peers, which the fakes do not affect.
-const dueClock = Reflect.get(first.jobs, Symbol.for('quorate.dueClock'))
+const dueClock = Reflect.get(first.jobs, 'dueClock')
 assert.deepEqual([dueClock.settle(), dueClock.isOwnWrong], [undefined, false])
 await until(() => checks > 3)
 await job.stop()

@@ -5,7 +5,6 @@
 
 export type { CopyScope } from './admin/replica-access.ts'
 export { checkPeer } from './arguments/check-peer.ts'
-export { processWide } from './async/process-wide.ts'
 export type { ServerOptions, Subnet, TlsSettings } from './contract/gateway.ts'
 export type { HostFactory } from './contract/peer-host.ts'
 export { type PlainView, plainViewOf } from './contract/view.ts'

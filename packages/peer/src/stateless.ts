@@ -6,19 +6,18 @@
  * in `processWide`, where every copy finds the same one.
  */
 /** @internal */
-export { syncFile } from '@quorate/runtime'
+export { syncDirectory } from '@quorate/runtime'
 export { checkPeer } from './arguments/check-peer.ts'
-export { checkedPath, checkOptions, noOptions } from './arguments/operation-arguments.ts'
-export { given, isWhole, requireBoolean, requireFields, requireRule } from './arguments/rules.ts'
+export { checkedPath, checkOptions } from './arguments/operation-arguments.ts'
+export { given, isWhole, requireFields, requireRule } from './arguments/rules.ts'
 export { detached } from './async/async-context.ts'
 export { maxTimerMs } from './async/max-timer.ts'
+export { processWide } from './async/process-wide.ts'
 export { realTimeKey } from './async/real-time-key.ts'
 export { unlessAborted } from './async/unless-aborted.ts'
-export { within } from './async/within.ts'
-export { type DueClock, dueClockKey } from './clocks/due-clock.ts'
-export { closingKey, withdrawalsKey } from './jobs/closing.ts'
-export { drainingError } from './jobs/draining-error.ts'
-export { type JobHazards, jobHazardsKey, type StallWatch } from './jobs/job-hazards.ts'
+export type { DueClock } from './clocks/due-clock.ts'
+export type { StallWatch } from './jobs/job-hazards.ts'
+export type { Sign } from './messages/adapter-hooks.ts'
 export { checkedSize, jsonFormat } from './messages/formats.ts'
 export { areTooMany, requestError } from './messages/request-errors.ts'
 /** @internal */

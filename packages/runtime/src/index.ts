@@ -63,7 +63,7 @@ export { holdsStore } from './storage/directory/holds-store.ts'
 /** @internal */
 export { importDatabase } from './storage/leveldb/import-database.ts'
 /** @internal */
-export { syncFile } from './storage/sync-file.ts'
+export { syncDirectory, syncFile } from './storage/sync-file.ts'
 export {
   clearTimeout,
   dateNow,

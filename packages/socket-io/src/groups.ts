@@ -3,7 +3,6 @@ import type { Peer } from '@quorate/peer'
 import { sayFarewell } from './farewell.ts'
 import { defaultKey, Group } from './group.ts'
 import { meet } from './meeting.ts'
-import { beforeStop } from './peer-hooks.ts'
 
 const memberEvents = ['join', 'alive', 'update', 'dead', 'leave'] as const
 
@@ -20,7 +19,7 @@ export function groupOf(peer: Peer, given: string | undefined): Group {
   const known = groups.get(key)
   if (known !== undefined) return known
   const group = new Group(peer, key, meet)
-  beforeStop(peer, () => {
+  peer.jobs.beforeStop.add(() => {
     group.beginStop()
     return group.marker.n > 0 || group.server ? sayFarewell(group) : undefined
   })

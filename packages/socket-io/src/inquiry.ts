@@ -4,12 +4,12 @@
  */
 import { randomInt } from 'node:crypto'
 import type { RealTimer } from '@quorate/peer'
+import type { Sign } from '@quorate/peer/stateless'
 import type { Account } from './account.ts'
 import { encode } from './codec.ts'
 import type { Group } from './group.ts'
 import { checkMs } from './ledger.ts'
 import type { Losses } from './losses.ts'
-import type { Sign } from './peer-hooks.ts'
 import { type Answer, ask, type Question } from './roll-call.ts'
 
 /** The ages in a slower answer would be too wrong. */

@@ -3,7 +3,6 @@
  * and then for the replicas that the answers name. So a replica that the sender meets late catches up.
  */
 import type { Group } from './group.ts'
-import { messageHooksOf } from './peer-hooks.ts'
 import { RollCall, roundMs } from './roll-call.ts'
 
 /** The peer keeps no broadcast for longer. */
@@ -19,7 +18,7 @@ export function meet(group: Group): Promise<void> {
 }
 
 async function callRoll(group: Group, onMet: () => void): Promise<void> {
-  const hooks = messageHooksOf(group.peer)
+  const { hooks } = group.peer.messages
   const call = new RollCall(group, () => ({ sent: { ...group.marker, n: 0 } }))
   hooks.keepFor(group.topic)
   for (let round = 1; round <= maxRounds && !call.hasPeerStopped && !group.hasStopped; round++) {

@@ -10,7 +10,6 @@ import { handOver } from './farewell.ts'
 import type { Group } from './group.ts'
 import { Inquiry } from './inquiry.ts'
 import { Losses, type Numbered } from './losses.ts'
-import { messageHooksOf } from './peer-hooks.ts'
 import type { Question } from './roll-call.ts'
 
 /** Sends some of the `total` values that a replica owes. Returns false if it cannot. */
@@ -66,7 +65,7 @@ export class Replicas {
       },
     })
     this.#inquiry = new Inquiry(group, this.#losses, this.#account)
-    messageHooksOf(peer).signListeners.add(this.#inquiry.onSign)
+    peer.messages.hooks.signListeners.add(this.#inquiry.onSign)
     const missesServer = () => this.#losses.ledger.missesServer
     group.onServer({ account: this.#account, missesServer, release: this.calls.release })
     group.memberListeners.add(this.#onMember)
@@ -112,7 +111,7 @@ export class Replicas {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#inquiry.stop()
-    messageHooksOf(this.peer).signListeners.delete(this.#inquiry.onSign)
+    this.peer.messages.hooks.signListeners.delete(this.#inquiry.onSign)
     if (!this.group.isStopping) void handOver(this.group, this.#account)
   }
 

@@ -1,7 +1,6 @@
 /** Each replica that ran when an event was emitted, and keeps running, gets it or calls `onLoss`. */
 import assert from 'node:assert/strict'
 import { Ledger } from '../src/ledger.ts'
-import { messageHooksOf } from '../src/peer-hooks.ts'
 import { violationsOf } from './histories/checker.ts'
 import { randomHistory } from './histories/random-history.ts'
 import { World } from './histories/world.ts'
@@ -263,7 +262,7 @@ describe('a Socket.IO replica', function () {
           const [replica] = await world.replicas(2)
           await lose(world, replica, 'stall', 40_000)
           const worker = await world.add('emitter')
-          messageHooksOf(worker.peer).keepFor = () => {}
+          worker.peer.messages.hooks.keepFor = () => {}
           world.emit(worker)
           return replica
         },

@@ -8,20 +8,15 @@
 
 export { saslRealm } from './access/sasl.ts'
 export type {
-  CloseReason,
-  ConnectionId,
   Crypto,
   GatewaySettings,
-  Origin,
-  PeerCommand,
-  PeerView,
   Refusal,
   SaslUser,
   ServerFigures,
   SocketEffect,
   SocketInput,
 } from './contract.ts'
-export { GatewayHost, type GatewayHostOptions } from './host.ts'
+export { GatewayHost } from './host.ts'
 export {
   defaultMaxConnections,
   defaultMaxSessionTimeoutMs,
@@ -31,6 +26,6 @@ export {
 } from './limits.ts'
 export { storedAcl } from './nodes/acls.ts'
 export { excessOf, type RequestSizes, sizesOf } from './nodes/sizes.ts'
-export { errors, eventTypes, eventXid, opcodes } from './wire/codes.ts'
+export { errors, eventXid, opcodes } from './wire/codes.ts'
 export { FrameSplitter } from './wire/frames.ts'
 export { JuteReader, JuteWriter, MalformedError } from './wire/jute.ts'

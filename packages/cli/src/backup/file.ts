@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { fstatSync } from 'node:fs'
 import { open, realpath, rename, rm, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { syncFile } from '@quorate/runtime'
+import { syncDirectory, syncFile } from '@quorate/runtime'
 
 /** Whether the path names the file or pipe behind this descriptor, as `/dev/stdout` does for 1. */
 export async function isDescriptor(path: string, descriptor: number): Promise<boolean> {
@@ -37,10 +37,7 @@ export async function writeAtomically(
     await rm(partial, { force: true })
     throw error
   }
-  // Windows cannot sync a directory.
-  if (process.platform === 'win32') return
-  const directory = await open(dirname(target))
-  await syncFile(directory).finally(() => directory.close())
+  await syncDirectory(dirname(target))
 }
 
 /** Syncs a file that it creates. Under Yarn's Plug'n'Play, `writeFile` takes no iterable. */

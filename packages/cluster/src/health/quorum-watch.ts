@@ -117,11 +117,6 @@ export class QuorumWatch {
     this.#review()
   }
 
-  /** Another name for `onDiskSpace`. */
-  onRoom(hasDiskSpace: boolean): void {
-    this.onDiskSpace(hasDiskSpace)
-  }
-
   #review(): void {
     if (this.#isLeaderless || !this.#hasDiskSpace) {
       const { electionTimeoutMs } = this.#options.timing

@@ -1,13 +1,6 @@
-/**
- * The clock by which the recipes stamp and check due times.
- *
- * `peer.jobs` has it under `dueClockKey`, which is not public. The recipes and the peer may be of
- * different releases, so choose a new key when a member changes.
- */
 import type { RealTime } from '../async/real-time.ts'
 
-export const dueClockKey: unique symbol = Symbol.for('quorate.dueClock')
-
+/** The clock by which the recipes stamp and check due times. */
 export interface DueClock {
   /** The time that this clock corrects. */
   readonly time: RealTime

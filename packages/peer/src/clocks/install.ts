@@ -5,7 +5,6 @@ import type { Jobs } from '../jobs/jobs.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { Requests } from '../operations/requests.ts'
 import { type AskVoter, pollClocks } from './clock-poll.ts'
-import { dueClockKey } from './due-clock.ts'
 import { MajorityClock } from './majority-clock.ts'
 
 export interface ClockSources {
@@ -35,6 +34,5 @@ export function installDueClock(
     return await pollClocks(cluster.state.configuration?.voters ?? [], ask)
   }
   const untilQuorum = async () => await requests.read(() => undefined, undefined)
-  const value = new MajorityClock({ time, clock, poll, untilQuorum, warn })
-  Object.defineProperty(jobs, dueClockKey, { value, configurable: true })
+  jobs.dueClock = new MajorityClock({ time, clock, poll, untilQuorum, warn })
 }

@@ -1,11 +1,4 @@
-/**
- * What a queue's worker needs to know about crashes and stalls.
- *
- * `peer.jobs` has it under `jobHazardsKey`, which is not public.
- */
-
-export const jobHazardsKey: unique symbol = Symbol.for('quorate.jobHazards')
-
+/** What a queue's worker needs to know about crashes and stalls. */
 export interface JobHazards {
   /**
    * Says whether the data would survive if a job crashed its process now. `ignoresDisks` asks the same
@@ -15,7 +8,7 @@ export interface JobHazards {
   /** Starts to watch the calling thread, so that a job can tell its own stall from an outage. */
   readonly watchStalls: () => StallWatch
   /** Notes a job or a worker until the result is called, for the check of SIGTERM. */
-  readonly noteJob?: () => (() => void) | undefined
+  readonly noteJob: () => (() => void) | undefined
 }
 
 /**

@@ -1,5 +1,7 @@
 import type { RealTime } from '../async/real-time.ts'
+import type { DueClock } from '../clocks/due-clock.ts'
 import type { Logger } from '../reporting/logger.ts'
+import type { JobHazards } from './job-hazards.ts'
 
 /**
  * What code that runs the application's jobs needs from its peer. The recipes use it, and so can a
@@ -29,6 +31,19 @@ export interface Jobs {
   readonly time: RealTime
   /** Whether the peer came from `sharedPeer`, so that a job replaces an earlier one of its name. */
   readonly isShared?: boolean
+  /**
+   * @internal Aborts when a shutdown begins: with the drain, or before it while `stopOnSignal.close`
+   * runs. Workers then fetch no more work.
+   */
+  readonly closing: AbortSignal
+  /** @internal Each service adds its withdrawal at `closing`, and `stopOnSignal.close` waits for them briefly. */
+  readonly withdrawals: Set<Promise<void>>
+  /** @internal A graceful stop calls these, and sends messages until their promises settle, for up to 30 s. */
+  readonly beforeStop: Set<() => Promise<void> | undefined>
+  /** @internal */
+  readonly hazards: JobHazards | undefined
+  /** @internal */
+  dueClock?: DueClock
 }
 
 /** One call of a job's function. */

@@ -4,12 +4,10 @@ import { releaseKey } from '../arguments/check-peer.ts'
 import type { RealTime, RealTimer } from '../async/real-time.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { Logger } from '../reporting/logger.ts'
-import { beforeStopKey } from './before-stop.ts'
-import { closingKey, withdrawalsKey } from './closing.ts'
 import { type Drained, defaultDrainMs } from './drain-options.ts'
 import { drainingError } from './draining-error.ts'
 import { callJob, enclosingCalls } from './job-calls.ts'
-import { type JobHazards, jobHazardsKey } from './job-hazards.ts'
+import type { JobHazards } from './job-hazards.ts'
 import type { Jobs } from './jobs.ts'
 
 /**
@@ -33,12 +31,14 @@ export class RunningJobs implements Jobs {
   readonly logger: Logger | undefined
   readonly time: RealTime
   readonly isShared: boolean
-  declare readonly [closingKey]: AbortSignal
-  declare readonly [withdrawalsKey]: Set<Promise<void>>
+  readonly hazards: JobHazards | undefined
+  readonly withdrawals = new Set<Promise<void>>()
+  readonly beforeStop = new Set<() => Promise<void> | undefined>()
   readonly enclosing = enclosingCalls
   readonly #warn: (text: string) => void
   readonly #announceOtherWork: JobsOptions['announce']
   readonly #closing = new AbortController()
+  readonly closing: AbortSignal = this.#closing.signal
   readonly #draining = new AbortController()
   readonly #deadline = new AbortController()
   readonly #running = new Set<{ readonly description: string }>()
@@ -64,10 +64,7 @@ export class RunningJobs implements Jobs {
     { isShared = false, hazards, announce }: JobsOptions = {},
   ) {
     Object.defineProperty(this, releaseKey, { value: release })
-    Object.defineProperty(this, jobHazardsKey, { value: hazards, configurable: true })
-    Object.defineProperty(this, closingKey, { value: this.#closing.signal, configurable: true })
-    Object.defineProperty(this, beforeStopKey, { value: new Set(), configurable: true })
-    Object.defineProperty(this, withdrawalsKey, { value: new Set(), configurable: true })
+    this.hazards = hazards
     this.#announceOtherWork = announce
     this.isShared = isShared
     this.draining.addEventListener('abort', () => this.#closing.abort(this.draining.reason))
@@ -149,17 +146,17 @@ export class RunningJobs implements Jobs {
   drain(timeoutMs: number | undefined, announce?: (isDraining: boolean) => void): Promise<Drained> {
     const closing = this.draining.aborted ? undefined : this.#limit
     if (closing !== undefined) this.#after(this.leftMs, () => this.#onDeadline(closing.ms))
-    const ms = this.#closing.signal.aborted ? timeoutMs : (timeoutMs ?? defaultDrainMs)
+    const ms = this.closing.aborted ? timeoutMs : (timeoutMs ?? defaultDrainMs)
     if (ms !== undefined && !this.#isDrained) this.#after(ms, () => this.#onDeadline(ms))
     const isEarlier = this.#limit === undefined || (ms ?? 0) < this.leftMs
     if (ms !== undefined && isEarlier && !this.drainDeadline.aborted) {
       this.#limit = { at: this.time.dateNow() + ms, ms }
     }
-    if (!this.#closing.signal.aborted && !this.#isStopped && this.#running.size > 0) {
+    if (!this.closing.aborted && !this.#isStopped && this.#running.size > 0) {
       this.#announce = announce
       announce?.(true)
     }
-    const reason = this.#closing.signal.reason ?? drainingError('not-applied', refusalText)
+    const reason = this.closing.reason ?? drainingError('not-applied', refusalText)
     this.#draining.abort(reason)
     if (this.#isStopped) this.#finish()
     else this.#finishIfIdle()

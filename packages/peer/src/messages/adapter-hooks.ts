@@ -1,10 +1,9 @@
-/** What the Socket.IO adapter needs beyond `peer.messages`, which has it under a key that is not public. */
+/** What the Socket.IO adapter needs beyond the public `peer.messages`. */
 import type { MessagesNotice } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 
-export const hooksKey: unique symbol = Symbol.for('quorate.messageHooks')
-
-type Sign = Extract<MessagesNotice, { type: 'sign' }>['sign']
+/** This peer was away or has been taken for failed, or a member's process has certainly ended. */
+export type Sign = Extract<MessagesNotice, { type: 'sign' }>['sign']
 
 export interface AdapterHooks {
   /** They are called ahead of the messages that wait. */

@@ -11,7 +11,6 @@ import type { Jobs } from '../jobs/jobs.ts'
 import type { LeaderCalls } from '../leading/leader-calls.ts'
 import { stoppedError } from '../model/errors.ts'
 import type { PeerStatus } from '../status/peer-status.ts'
-import { type AdapterHooks, hooksKey } from './adapter-hooks.ts'
 import { askAll } from './ask-all.ts'
 import { Calls } from './calls.ts'
 import {
@@ -53,6 +52,14 @@ export class Exchange {
       topic: (name, options) => this.#topic(name, options) as never,
     },
     text: this.#view(textFormat),
+    hooks: {
+      signListeners: new Set(),
+      keepFor: (topic, members) => {
+        const keepFor = { topic, members }
+        if (!this.#isStopping)
+          this.#host.dispatch({ type: 'send-messages', batches: [], taken: [], keepFor })
+      },
+    },
   }
   readonly #host: PeerHost
   readonly #status: PeerStatus
@@ -61,14 +68,6 @@ export class Exchange {
   readonly #handlers: Handlers
   readonly #receiver: Receiver
   readonly #recipients: Recipients
-  readonly #hooks: AdapterHooks = {
-    signListeners: new Set(),
-    keepFor: (topic, members) => {
-      const keepFor = { topic, members }
-      if (!this.#isStopping)
-        this.#host.dispatch({ type: 'send-messages', batches: [], taken: [], keepFor })
-    },
-  }
   /** Since when there is a handler, and one that catches up. */
   #since: Instant | undefined
   #catchUpSince: Instant | undefined
@@ -77,7 +76,6 @@ export class Exchange {
   constructor({ host, status, jobs, leaderCalls, warn }: ExchangeOptions) {
     const { clock } = host
     const sender = new Sender(host, (bytes) => this.#receiver.add(host.id, bytes))
-    Object.defineProperty(this.messages, hooksKey, { value: this.#hooks })
     this.#host = host
     this.#status = status
     this.#sender = sender
@@ -108,7 +106,7 @@ export class Exchange {
       this.#recipients.onHeard(notice.from)
       this.#receiver.add(notice.from, notice.bytes, notice.only)
     } else if (notice.type === 'sign') {
-      for (const listener of this.#hooks.signListeners) listener(notice.from, notice.sign)
+      for (const listener of this.messages.hooks.signListeners) listener(notice.from, notice.sign)
     } else if (notice.type === 'messages-lost') this.#receiver.add(notice.from, 'loss', notice.only)
     else if (notice.type === 'broadcasts-released') this.#sender.onReleased(notice.bytes)
     else this.#calls.onFailed(notice)

@@ -1,6 +1,7 @@
 /** The types of `peer.messages`. */
 import type { PeerId } from '@quorate/kernel'
 import type { AbortOptions } from '../arguments/operation-arguments.ts'
+import type { AdapterHooks } from './adapter-hooks.ts'
 import type { RequestError } from './request-errors.ts'
 
 /** The second argument of a handler. */
@@ -107,6 +108,8 @@ export interface Topic<Value = unknown, Reply = unknown, Output = Value> {
 
 /** Messages between members, as bytes. They need no disk, leader or majority. */
 export interface Messages extends MessagesView<Uint8Array> {
+  /** @internal */
+  readonly hooks: AdapterHooks
   readonly json: MessagesView<unknown> & {
     /** Gives a topic its types. With a `schema`, the receiver validates each message before its handler. */
     readonly topic: <Value = unknown, Reply = unknown, Output = Value>(

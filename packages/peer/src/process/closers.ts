@@ -1,6 +1,7 @@
 /** The option `stopOnSignal.close`: closes the application's servers before the drain. */
 import type { Server } from 'node:http'
 import { realTime } from '../async/real-time.ts'
+import { withinOn } from '../async/within.ts'
 import type { Closer } from '../options/peer-options.ts'
 import { callInOrder, type OpenCalls, type Warn } from './call-in-order.ts'
 import { KeepAlive } from './keep-alive.ts'
@@ -42,10 +43,7 @@ export class Closers {
 
   /** Waits up to `limitMs` for the entries that `close` has left open. */
   async finish(limitMs: number): Promise<void> {
-    const late = Promise.withResolvers<void>()
-    const timer = realTime.setTimeout(late.resolve, limitMs)
-    await Promise.race([Promise.all(this.#open.values()), late.promise])
-    realTime.clearTimeout(timer)
+    await withinOn(realTime, limitMs, Promise.all(this.#open.values()))
     for (const name of this.#open.keys()) {
       this.#warn(
         `${name} is still open at the drain's deadline, and will be cut off; ${this.advice(shorten)}`,

@@ -2,8 +2,8 @@
 import { QuorateError } from '@quorate/kernel'
 import { processWide } from '../async/process-wide.ts'
 import { realTime } from '../async/real-time.ts'
+import { withinOn } from '../async/within.ts'
 import { beforeStopMs } from '../jobs/before-stop.ts'
-import { closingKey, withdrawalsKey } from '../jobs/closing.ts'
 import { defaultDrainMs } from '../jobs/drain-options.ts'
 import type { RunningJobs } from '../jobs/running-jobs.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
@@ -91,22 +91,15 @@ async function closeThenDrain(
   const drainMs = timeoutMs ?? defaultDrainMs
   if (closers !== undefined) {
     jobs.beginClosing(drainMs)
-    markAsStop(jobs[closingKey].reason)
-    const withdrawals = jobs[withdrawalsKey]
+    markAsStop(jobs.closing.reason)
+    const { withdrawals } = jobs
     const waitMs = withdrawals.size > 0 ? Math.min(maxWithdrawalMs, Math.floor(drainMs / 10)) : 0
-    if (waitMs > 0) await settledWithin(waitMs, withdrawals)
+    if (waitMs > 0) await withinOn(realTime, waitMs, Promise.allSettled(withdrawals))
     await closers.close(Math.floor(drainMs / 2) - waitMs)
   }
   const drained = peer.drain({ timeoutMs: closers === undefined ? timeoutMs : undefined })
   markAsStop(jobs.draining.reason)
   await Promise.all([drained, closers?.finish(Math.ceil(drainMs / 2))])
-}
-
-async function settledWithin(ms: number, promises: Iterable<Promise<void>>): Promise<void> {
-  const late = Promise.withResolvers<void>()
-  const timer = realTime.setTimeout(late.resolve, ms)
-  await Promise.race([Promise.allSettled(promises), late.promise])
-  realTime.clearTimeout(timer)
 }
 
 function cleanUp(functions: readonly (() => unknown)[], warn: Warn, closers?: Closers) {
@@ -119,7 +112,7 @@ function cleanUp(functions: readonly (() => unknown)[], warn: Warn, closers?: Cl
   return callInOrder('afterDrain', functions, { limitMs: afterDrainMs, lateText, warn })
 }
 
-/** The listener of every release ignores an uncaught error that has this cause. */
+/** The signal listener ignores an uncaught error that has this cause. */
 function markAsStop(reason: Error): void {
   reason.cause ??= new QuorateError('ERR_QUORATE_STOPPED', 'the process received a signal to stop')
 }

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import type { RealTime, RealTimer } from '../../src/async/real-time.ts'
-import { closingKey } from '../../src/jobs/closing.ts'
 import { RunningJobs } from '../../src/jobs/running-jobs.ts'
 
 function setUp() {
@@ -49,7 +48,7 @@ describe('the drain of running jobs', () => {
     const end = jobs.begin('a')
     jobs.beginClosing(30_000)
     advance(8_000)
-    assert.deepEqual([jobs[closingKey].aborted, jobs.draining.aborted], [true, false])
+    assert.deepEqual([jobs.closing.aborted, jobs.draining.aborted], [true, false])
     const drained = jobs.drain(undefined)
     advance(21_999)
     assert.equal(jobs.drainDeadline.aborted, false)

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { mock } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
 import { realTime } from '../../src/async/real-time.ts'
-import { withdrawalsKey } from '../../src/jobs/closing.ts'
 import { RunningJobs } from '../../src/jobs/running-jobs.ts'
 import { resolveStopOnSignal } from '../../src/options/stop-on-signal.ts'
 import { Closers } from '../../src/process/closers.ts'
@@ -64,7 +63,7 @@ describe('the steps of a shutdown after a signal', () => {
   ] as const) {
     it(`waits up to 1 s for the withdrawal of a service before close: ${at} ms`, async () => {
       const close = ({ jobs }) => {
-        jobs[withdrawalsKey].add(withdrawal())
+        jobs.withdrawals.add(withdrawal())
         return [note('close')]
       }
       assert.match(await play(signal({ close })), new RegExp(`^close at ${at}, drain at ${at},`))

@@ -7,7 +7,11 @@ import { exitDelay } from '../../src/process/exit-delay.ts'
 /** For how long a stop with a deadline of 1 s may postpone the exit. */
 async function limitMs(isForGood?: () => Promise<boolean>, more = {}): Promise<number | undefined> {
   const done = async () => {}
-  const jobs = { draining: { reason: new Error() }, beginOtherWork: () => done }
+  const jobs = {
+    draining: { reason: new Error() },
+    beforeStop: new Set(),
+    beginOtherWork: () => done,
+  }
   const peer = { drain: done, stop: done, jobs }
   const options = { drainMs: 1_000, delayExit: true, ...more }
   const hold = mock.method(exitDelay, 'hold', (_limitMs: number) => () => {})

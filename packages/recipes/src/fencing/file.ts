@@ -8,9 +8,9 @@
  * checks for claims at the end, so the copy includes every write that was not rejected.
  */
 
-import { link, open, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { link, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
-import { requireRule, syncFile } from '@quorate/peer/stateless'
+import { requireRule, syncDirectory } from '@quorate/peer/stateless'
 import { staleTokenError } from '../errors.ts'
 import {
   draftOf,
@@ -131,20 +131,9 @@ async function placeIfAbsent(draft: string, target: string): Promise<void> {
 /** Makes the latest data file durable, removes older ones, and refuses a token that was overtaken. */
 async function finish(path: string, token: bigint): Promise<void> {
   const { tokens, latest } = await readVersions(path, stat)
-  await syncFolder(dirname(path))
+  await syncDirectory(dirname(path))
   // A higher token that is only claimed supersedes nothing: its holder is about to copy the data.
   const superseded = tokens.filter((other) => latest !== undefined && other < latest.token)
   await removeVersions(path, superseded)
   requireHighest(path, token, tokens)
-}
-
-/** So that the name survives a loss of power, too; where a folder cannot be synced, it may not. */
-async function syncFolder(folder: string): Promise<void> {
-  if (process.platform === 'win32') return
-  const handle = await open(folder, 'r')
-  try {
-    await syncFile(handle)
-  } finally {
-    await handle.close()
-  }
 }

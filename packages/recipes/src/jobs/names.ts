@@ -5,7 +5,6 @@
 import { QuorateError } from '@quorate/peer'
 import type { RecipePeer } from '../arguments.ts'
 import { dueClockOf } from '../peer/due-clock.ts'
-import { hazardsOf } from '../peer/jobs.ts'
 import { peerTables } from '../peer/peer-cache.ts'
 
 export interface JobRegistration {
@@ -50,7 +49,7 @@ export function registerJob(
   const since = earlierSince ?? dueClockOf(peer).now()
   const holder = { stopping, replacing: replaces ? new AbortController() : undefined, ended, since }
   table.set(title, holders.add(holder))
-  const endNote = hazardsOf(jobs)?.noteJob?.()
+  const endNote = jobs.hazards?.noteJob()
   return {
     replaced: holder.replacing?.signal,
     earlier: replaced.length === 0 ? undefined : Promise.all(replaced.map((one) => one.ended)),

@@ -7,7 +7,6 @@ import type { Held } from '../ephemeral/held.ts'
 import { withBegunOutcome } from '../jobs/run-outcome.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { endOfPeer, refuseIfStopped } from '../peer/end-of-peer.ts'
-import { hazardsOf } from '../peer/jobs.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
 import { pause } from '../waiting/pause.ts'
 import { warn } from '../warning.ts'
@@ -139,7 +138,7 @@ async function callHolder<Result>(
       held.interrupt(workTimeoutError(resource, timeoutMs))
     })
   }
-  const endNote = hazardsOf(jobs)?.noteJob?.()
+  const endNote = jobs.hazards?.noteJob()
   try {
     const result = await jobs.call(() => fn(held), holds)
     // Reading `isHeld` finds a loss during a pause, which no signal has reported yet.

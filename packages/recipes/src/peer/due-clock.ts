@@ -1,15 +1,13 @@
 /** The clock for due times: that of the majority of the voters, if the peer offers it. */
-import { type DueClock, dueClockKey } from '@quorate/peer/stateless'
+import type { DueClock } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../arguments.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 
 export type DueTime = Omit<DueClock, 'time'>
 
 /** A test peer has its own `jobs.time`, and gets that time as it is. */
-export function dueClockOf(peer: RecipePeer): DueTime {
-  const { jobs } = peer
-  const clock = (jobs as { readonly [dueClockKey]?: DueClock })[dueClockKey]
-  return clock?.time === jobs.time ? clock : uncorrected(() => jobs.time.dateNow())
+export function dueClockOf({ jobs }: RecipePeer): DueTime {
+  return jobs.dueClock?.time === jobs.time ? jobs.dueClock : uncorrected(() => jobs.time.dateNow())
 }
 
 /** A clock that takes `now` for right. */

@@ -2,6 +2,7 @@
  * What the handles of one recipe share within a peer, because applications often create a new handle
  * for each call.
  */
+import { processWide } from '@quorate/peer/stateless'
 
 /** Returns the table of the peer with this `state`. */
 export type PeerTables<T> = (state: object) => Map<string, T>
@@ -11,19 +12,13 @@ export type PeerTables<T> = (state: object) => Map<string, T>
  * package in the process.
  */
 export function peerTables<T>(sharedName?: string): PeerTables<T> {
-  const tables: WeakMap<object, Map<string, T>> = sharedName ? shared(sharedName) : new WeakMap()
+  const create = () => new WeakMap<object, Map<string, T>>()
+  const tables = sharedName ? processWide(`recipes.${sharedName}`, create) : create()
   return (state) => {
     const table = tables.get(state) ?? new Map<string, T>()
     tables.set(state, table)
     return table
   }
-}
-
-function shared<T>(name: string): WeakMap<object, T> {
-  const slots = globalThis as Record<symbol, WeakMap<object, T> | undefined>
-  const key = Symbol.for(`quorate.recipes.${name}`)
-  slots[key] ??= new WeakMap()
-  return slots[key]
 }
 
 const maxEntries = 4_096

@@ -22,7 +22,6 @@ import { registerJob } from '../jobs/names.ts'
 import { titleOf } from '../jobs/policy.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
 import { type DueTime, dueClockOf, uncorrected } from '../peer/due-clock.ts'
-import { closingOf } from '../peer/jobs.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { unlessAborted } from '../waiting/abort.ts'
@@ -133,7 +132,7 @@ class RunningScheduler implements Scheduler {
     const registration = registerJob(peer, title, this.#end.signal)
     if (registration.isDuplicate) reporter.warn(duplicateText)
     const ending = eitherSignal(registration.replaced, this.#end.signal)
-    const leaving = eitherSignal(ending.signal, closingOf(jobs))
+    const leaving = eitherSignal(ending.signal, jobs.closing)
     this.#context = {
       ...context,
       stopped: this.#end.signal,
@@ -178,7 +177,7 @@ class RunningScheduler implements Scheduler {
 
   async [Symbol.asyncDispose](): Promise<void> {
     // A drain ends the scheduler by itself, and lets the current run finish.
-    if (closingOf(this.#context.jobs).aborted) await this.#ended
+    if (this.#context.jobs.closing.aborted) await this.#ended
     await this.stop()
   }
 
@@ -201,7 +200,7 @@ class RunningScheduler implements Scheduler {
     const { jobs, keys, beginJob } = this.#context
     // A drain waits until the next peer can lead, not only for the run.
     let endJob = () => {}
-    const unsubscribe = onAbort(closingOf(jobs), () => {
+    const unsubscribe = onAbort(jobs.closing, () => {
       endJob = beginJob()
     })
     try {

@@ -11,7 +11,7 @@ import { keysOf } from './keys.ts'
  * Asks the peer that leads the schedule for one extra run, after any run in progress. Resolves when
  * the request is stored. Requests that are made before that run starts share it.
  *
- * @throws QuorateError ERR_QUORATE_NO_SCHEDULER: no peer has the schedule, or its leader is too old
+ * @throws QuorateError ERR_QUORATE_NO_SCHEDULER: no peer has the schedule
  */
 export async function triggerSchedule(
   peer: RecipePeer,
@@ -36,16 +36,12 @@ export async function requestRun(
   await state.sync({ signal })
   const [leader] = candidatesOf(state.local, keys)
   if (leader === undefined && !hasScheduler) {
-    throw noSchedulerError(name, 'no peer has a scheduler of that name; start one first')
+    const text = `cannot trigger schedule ${name}: no peer has a scheduler of that name; start one first`
+    throw new QuorateError('ERR_QUORATE_NO_SCHEDULER', text, { name })
   }
   const clock = dueClockOf(peer)
   await confirmClock(clock, signal)
   const value = encodeJson({ at: clock.now() })
   const create = () => state.create(keys.trigger, value, { signal })
   await unlessRefused(create, options, 'ERR_QUORATE_KEY_EXISTS')
-}
-
-function noSchedulerError(name: string, reason: string): QuorateError {
-  const text = `cannot trigger schedule ${name}: ${reason}`
-  return new QuorateError('ERR_QUORATE_NO_SCHEDULER', text, { name })
 }

@@ -4,11 +4,9 @@
  */
 import { once } from 'node:events'
 import { type AbortOptions, type Jobs, type Json, onAbort } from '@quorate/peer'
-import { withdrawalsKey } from '@quorate/peer/stateless'
 import { checkOptions } from '../arguments.ts'
 import { releasedError, stoppedError } from '../errors.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
-import { closingOf } from '../peer/jobs.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { type Pause, pause as realPause } from '../waiting/pause.ts'
 import { Health, type HealthOptions } from './health.ts'
@@ -75,11 +73,10 @@ export class Announcement implements AsyncDisposable {
     await this.withdraw()
   }
 
-  #withdrawAtShutdown(jobs: Jobs): void {
-    const closing = closingOf(jobs)
+  #withdrawAtShutdown({ closing, withdrawals }: Jobs): void {
     const ignore = onAbort(closing, () => {
       this.#over(closing.reason)
-      Reflect.get(jobs, withdrawalsKey)?.add(this.#kept)
+      withdrawals.add(this.#kept)
     })
     void this.#kept.then(ignore)
   }

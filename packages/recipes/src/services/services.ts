@@ -18,7 +18,6 @@ import type { AbortOptions, Json } from '@quorate/peer'
 import { requireFields, requireRule } from '@quorate/peer/stateless'
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
 import { asJson } from '../keys/json.ts'
-import { closingOf } from '../peer/jobs.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { endingIterator } from '../waiting/ending-iterator.ts'
 import { Announcement } from './announcement.ts'
@@ -82,7 +81,7 @@ export function services(peer: GossipPeer, name: string, options: ServicesOption
   return {
     async announce(data, options = {}) {
       checkOptions(options, 'health')
-      closingOf(peer.jobs).throwIfAborted()
+      peer.jobs.closing.throwIfAborted()
       const announcement = new Announcement(view, asJson('data', data), options.health)
       await announcement.listed(options.signal)
       return announcement

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { withdrawalsKey } from '@quorate/peer/stateless'
 import { services } from '@quorate/recipes'
 import type { Announcement } from '../../src/services/announcement.ts'
 import { type Member, SimulatedCluster } from '../support/cluster.ts'
@@ -32,8 +31,8 @@ describe('an announcement', () => {
       await (await api.announce(0)).withdraw()
       const announcement = await api.announce(1)
       peer.jobs.beginClosing(20_000)
-      assert.equal(peer.jobs[withdrawalsKey].size, 1)
-      await Promise.all(peer.jobs[withdrawalsKey])
+      assert.equal(peer.jobs.withdrawals.size, 1)
+      await Promise.all(peer.jobs.withdrawals)
       assert.equal(api.pick(), undefined)
       assert.equal(announcement.signal.reason.code, 'ERR_QUORATE_DRAINING')
       await assert.rejects(api.announce(2), { code: 'ERR_QUORATE_DRAINING' })

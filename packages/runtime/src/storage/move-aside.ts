@@ -7,9 +7,10 @@
  */
 import { mkdir, readdir, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { databaseLocation, syncDirectory } from './directory/directory.ts'
+import { databaseLocation } from './directory/directory.ts'
 import { windowsLockName } from './directory/directory-lock.ts'
 import { folderName, freeName, printable } from './set-aside.ts'
+import { syncDirectory } from './sync-file.ts'
 
 const movingPrefix = 'moving-'
 const damagedLabel = 'damaged'

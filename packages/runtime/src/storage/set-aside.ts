@@ -8,7 +8,7 @@
 import { readdir, rename, rm, statfs } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { Storage, StorageRecord, Stored } from '@quorate/kernel'
-import { syncDirectory } from './directory/directory.ts'
+import { syncDirectory } from './sync-file.ts'
 
 export const folderName = 'set-aside'
 const draftName = 'unfinished'

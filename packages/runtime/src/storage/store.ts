@@ -6,7 +6,7 @@
 import { open, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { databaseLocation, syncDirectory } from './directory/directory.ts'
+import { databaseLocation } from './directory/directory.ts'
 import { Journal, type JournalOptions } from './journal/journal.ts'
 import { loadDatabase } from './leveldb/database.ts'
 import { type DriveCache, openDriveCache } from './leveldb/drive-cache.ts'
@@ -27,7 +27,7 @@ import {
   reasonOf,
   storageError,
 } from './storage-error.ts'
-import { syncFile } from './sync-file.ts'
+import { syncDirectory, syncFile } from './sync-file.ts'
 
 /** Opening converts LevelDB's log into a table, which can be this large. */
 const maxLogBytes = 4 * 1_024 * 1_024

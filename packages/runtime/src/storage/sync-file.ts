@@ -1,6 +1,6 @@
 /** The one place that syncs an open file or directory. */
 import { fdatasync, fsync } from 'node:fs'
-import type { FileHandle } from 'node:fs/promises'
+import { type FileHandle, open } from 'node:fs/promises'
 import { promisify } from 'node:util'
 
 /**
@@ -15,5 +15,16 @@ export function syncFile(file: FileHandle, how: 'sync' | 'datasync' = 'sync'): P
     return file[how]()
   } catch {
     return promisify(how === 'sync' ? fsync : fdatasync)(file.fd)
+  }
+}
+
+/** @internal Makes the directory's entries durable, where the system supports that. */
+export async function syncDirectory(directory: string): Promise<void> {
+  if (process.platform === 'win32') return
+  const handle = await open(directory, 'r')
+  try {
+    await syncFile(handle)
+  } finally {
+    await handle.close()
   }
 }

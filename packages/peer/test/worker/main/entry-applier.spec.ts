@@ -8,7 +8,7 @@ describe('a snapshot for the main thread', () => {
   function turnsOf(timeSliceMs: number): { readonly turns: number; readonly longestMs: number } {
     const pair = Pair.begun()
     for (let n = 0; n < 256; n++) pair.set(`/s/${n}`, 65_536)
-    const snapshot = new SnapshotSender(pair.host.cluster.state.image())
+    const snapshot = new SnapshotSender(pair.host.cluster.state.startSnapshot())
     const soon: (() => void)[] = []
     let now = 0
     let isInstalled = false

@@ -20,7 +20,7 @@ export interface Producer<T> {
   tryPut: (value: T, options?: PutOptions) => Promise<boolean>
 }
 
-const linesOf = peerTables<Pick<PutLine, 'add' | 'isLast'>>('put-lines')
+const linesOf = peerTables<PutLine>('put-lines')
 
 export function producer<T>(
   peer: KeyPeer,

@@ -9,7 +9,6 @@
  * Both waits are bounded, and other items go on meanwhile. Safety never depends on them.
  */
 import type { Jobs, RealTimer } from '@quorate/peer'
-import { hazardsOf } from '../../peer/jobs.ts'
 import type { KeyState } from '../../peer/key-peer.ts'
 import type { FreeItem } from './claim.ts'
 import { lastAttemptOf, type WorkerSettings } from './options.ts'
@@ -80,7 +79,7 @@ export class CrashGate {
     // No handler runs: the claim only moves the item to the failed ones.
     if (used >= lastAttemptOf(settings, label)) return waiting.waitedMs < refundMs
     if (waiting.waitedMs >= maxWaitMs) return false
-    const margin = hazardsOf(jobs)?.crashMargin({ ignoresDisks: used - label.attempts > 1 })
+    const margin = jobs.hazards?.crashMargin({ ignoresDisks: used - label.attempts > 1 })
     if (margin !== 'none') waiting.lacksVoters = margin === 'reduced'
     return waiting.lacksVoters || (this.#afterOutageMs > 0 && waiting.waitedMs < refundMs)
   }

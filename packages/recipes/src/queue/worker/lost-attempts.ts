@@ -13,7 +13,6 @@ import type { StallWatch } from '@quorate/peer/stateless'
 import { setIfSame } from '../../contention/compare-and-set.ts'
 import { eachName } from '../../keys/child-names.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
-import { hazardsOf } from '../../peer/jobs.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
 import { pause } from '../../waiting/pause.ts'
 import type { QueueKeys, StoredItem } from '../keys.ts'
@@ -48,7 +47,7 @@ export class LostAttempts {
     this.#peer = peer
     this.#keys = keys
     this.#wake = wake
-    this.#stalls = hazardsOf(peer.jobs)?.watchStalls()
+    this.#stalls = peer.jobs.hazards?.watchStalls()
   }
 
   /** Call it before each claim. A handler may end long after its session, when the cause is gone. */

@@ -18,7 +18,6 @@ import { JobReporter } from '../../jobs/reporter.ts'
 import { encodeJson } from '../../keys/json.ts'
 import { capacityRetryMs, isRefusal } from '../../keys/outcomes.ts'
 import { dueClockOf } from '../../peer/due-clock.ts'
-import { closingOf } from '../../peer/jobs.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
 import { untilSlice } from '../../waiting/time-slices.ts'
 import { type WaitCauses, Waiter } from '../../waiting/waiter.ts'
@@ -113,7 +112,7 @@ class WorkerLoop<T> {
   /** Resolves when the worker has stopped and its items have ended. Never rejects. */
   async run(): Promise<void> {
     const { peer, keys, settings } = this.#definition
-    const closing = closingOf(this.#jobs)
+    const closing = this.#jobs.closing
     if (closing.aborted) return this.#lost.stop()
     const unsubscribe = onAbort(closing, () => this.#stopping.abort())
     onAbort(this.#stopping.signal, this.#waiter.wake)

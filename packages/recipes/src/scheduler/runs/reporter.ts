@@ -1,6 +1,5 @@
 /** The warnings of one scheduler. */
 
-import type { Peer } from '@quorate/peer'
 import { JobReporter } from '../../jobs/reporter.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
 import { peerTables } from '../../peer/peer-cache.ts'
@@ -68,7 +67,7 @@ export class ScheduleReporter extends JobReporter<'schedule'> {
 
   /** Says, once for each peer, that a record in memory is lost when the last peer stops. */
   catchUpWithoutRecord(): void {
-    const { storage, members = [] } = (this.#peer as Partial<Peer>).inspect?.() ?? {}
+    const { storage, members } = this.#peer.inspect()
     const warned = warnedOf(this.#peer.state)
     if (storage !== 'memory' || warned.has('memory')) return
     warned.set('memory', true)
@@ -77,11 +76,11 @@ export class ScheduleReporter extends JobReporter<'schedule'> {
       'find what was due while no replica ran; set `storage`, or always keep a replica running'
     if (members.length <= 1) return this.warn(text)
     const fields = { peer: this.#peer.name, schedule: this.#name }
-    this.#peer.jobs?.logger?.info(fields, `schedule ${this.#name}${text}`)
+    this.#peer.jobs.logger?.info(fields, `schedule ${this.#name}${text}`)
   }
 
   #isWorthWarning(ms: number): boolean {
-    return ms >= minWarnedMs || this.#peer.jobs?.logger !== undefined
+    return ms >= minWarnedMs || this.#peer.jobs.logger !== undefined
   }
 }
 

@@ -1,7 +1,7 @@
 /** Creates the storage directory, syncs its entries, and fingerprints it. */
-import { mkdir, open, stat } from 'node:fs/promises'
+import { mkdir, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { syncFile } from '../sync-file.ts'
+import { syncDirectory } from '../sync-file.ts'
 
 /** The subdirectory for the database's files. */
 const databaseName = 'store'
@@ -56,17 +56,6 @@ async function requireDirectory(directory: string, refusal: NodeJS.ErrnoExceptio
     throw refusal.code === 'EEXIST' ? error : refusal
   })
   if (!place.isDirectory()) throw refusal
-}
-
-/** Makes the directory's entries durable, where the system supports that. */
-export async function syncDirectory(directory: string): Promise<void> {
-  if (process.platform === 'win32') return
-  const handle = await open(directory, 'r')
-  try {
-    await syncFile(handle)
-  } finally {
-    await handle.close()
-  }
 }
 
 /**

@@ -18,8 +18,7 @@ import { crc32 } from 'node:zlib'
 import { asOwnRequest } from '../../exit/own-requests.ts'
 import { clearTimeout, setTimeout } from '../../time/real-time.ts'
 import { storageError } from '../storage-error.ts'
-import { syncFile } from '../sync-file.ts'
-import { syncDirectory } from './directory.ts'
+import { syncDirectory, syncFile } from '../sync-file.ts'
 
 export const highWaterMarkFileName = 'witness'
 export const draftName = `${highWaterMarkFileName}.new`

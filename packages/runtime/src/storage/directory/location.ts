@@ -14,8 +14,8 @@
 import { randomBytes } from 'node:crypto'
 import { open, readdir, rm, stat } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
-import { syncFile } from '../sync-file.ts'
-import { placeOf, syncDirectory } from './directory.ts'
+import { syncDirectory, syncFile } from '../sync-file.ts'
+import { placeOf } from './directory.ts'
 import { draftName, highWaterMarkFileName } from './high-water-mark.ts'
 
 const stampPrefix = 'stamp-'
