@@ -8,7 +8,7 @@
  */
 import { once } from 'node:events'
 import { mkdirSync, writeFileSync } from 'node:fs'
-import { readdir, readFile, rm, rmdir, stat } from 'node:fs/promises'
+import { readdir, readFile, rm, rmdir } from 'node:fs/promises'
 import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -16,15 +16,9 @@ import { type Address, type ListReading, QuorateError } from '@quorate/kernel'
 import { registryName } from '../net/cluster-tag.ts'
 import { clearTimeout, setTimeout } from '../time/real-time.ts'
 
-export interface RegistryEntry {
-  /** The peer's address, after a mark if it is not a replica. */
-  readonly text: string
-  /** Tells the entry from earlier and later ones with the same text. */
-  readonly id: string
-}
-
 export interface HostRegistry {
-  readonly entries: () => Promise<RegistryEntry[]>
+  /** Each entry is a peer's address, after a mark if it is not a replica. */
+  readonly entries: () => Promise<string[]>
   /** Removes this peer's entry. Never rejects. */
   readonly close: () => Promise<void>
 }
@@ -90,18 +84,13 @@ export function registerJoiner(
 }
 
 /** Sorts the entries of a registry into replicas and other peers. */
-export function byRole(
-  entries: readonly RegistryEntry[],
-): Pick<ListReading, 'addresses' | 'joiners'> {
-  const isJoiner = ({ text }: RegistryEntry) => text.startsWith(joinerMark)
+export function byRole(entries: readonly string[]): Pick<ListReading, 'addresses' | 'joiners'> {
+  const all = [...new Set(entries)]
+  const isJoiner = (entry: string) => entry.startsWith(joinerMark)
   return {
-    addresses: [...new Set(entries.filter((entry) => !isJoiner(entry)).map(addressOfEntry))],
-    joiners: [...new Set(entries.filter(isJoiner).map(addressOfEntry))],
+    addresses: all.filter((entry) => !isJoiner(entry)),
+    joiners: all.filter(isJoiner).map((entry) => entry.slice(joinerMark.length)),
   }
-}
-
-export function addressOfEntry({ text }: RegistryEntry): Address {
-  return text.startsWith(joinerMark) ? text.slice(joinerMark.length) : text
 }
 
 /** `problem` is set in a sandbox that forbids or hides abstract sockets. */
@@ -113,18 +102,17 @@ async function inKernel(
   const server = createServer((socket) => socket.destroy()).unref()
   const close = () => new Promise<void>((resolve) => server.close(() => resolve()))
   // The last two columns are the socket's inode and its name.
-  const line = new RegExp(`(\\d+) @${name}-([^@\\s]+)`, 'g')
+  const line = new RegExp(`\\d+ @${name}-([^@\\s]+)`, 'g')
   const read = async () => [...(await readFile(table, 'latin1')).matchAll(line)]
   const entries = async () => {
     // The kernel may skip a line if other sockets close while the file is read, so it is read twice.
-    const lines = new Map([...(await read()), ...(await read())].map((found) => [found[0], found]))
-    return [...lines.values()].map(([, id = '', text = '']) => ({ id, text }))
+    return [...(await read()), ...(await read())].map(([, entry = '']) => entry)
   }
   try {
     // `exclusive` keeps `node:cluster` from binding the name in the primary process.
     await once(server.listen({ path: `\0${name}-${address}`, exclusive: true }), 'listening')
     server.on('error', () => {})
-    if ((await entries()).some(({ text }) => text === address)) return { entries, close }
+    if ((await entries()).includes(address)) return { entries, close }
     return { entries, close, problem: `${table} does not show abstract sockets` }
   } catch (error) {
     return { entries, close, problem: (error as Error).message.replaceAll('\0', '@') }
@@ -174,18 +162,14 @@ export async function inDirectory(directory: string, address: Address): Promise<
  * Removes the entries of processes that have ended. If a process id was reused, its entry stays, but
  * the census finds that its address refuses connections.
  */
-async function liveEntries(directory: string): Promise<RegistryEntry[]> {
-  const entries: RegistryEntry[] = []
+async function liveEntries(directory: string): Promise<string[]> {
+  const entries: string[] = []
   for (const file of await readdir(directory)) {
     const [, pid, address] = /^(\d+)-(.+)$/.exec(file) ?? []
     if (address === undefined) continue
     const path = join(directory, file)
-    if (isAlive(Number(pid))) {
-      // One process may run several peers at an address, one after the other.
-      const stats = await stat(path).catch(() => undefined)
-      const id = `${pid} ${stats?.ino} ${stats?.birthtimeMs}`
-      entries.push({ text: decodeURIComponent(address), id })
-    } else await rm(path, { force: true })
+    if (isAlive(Number(pid))) entries.push(decodeURIComponent(address))
+    else await rm(path, { force: true })
   }
   return entries
 }

@@ -38,19 +38,6 @@ describe('the registry of replicas on one host', () => {
     assert.deepEqual(listed, { addresses: ['127.0.0.1:1'], joiners: ['[::1]:2'] })
   })
 
-  it('tells an entry from an earlier one at its address', async () => {
-    const cluster = randomUUID()
-    const ids: string[] = []
-    for (let i = 0; i < 2; i++) {
-      const registry = await registerOnHost(cluster, '127.0.0.1:1')
-      ids.push(
-        ...[...(await registry.entries()), ...(await registry.entries())].map(({ id }) => id),
-      )
-      await registry.close()
-    }
-    assert.deepEqual([ids.length, new Set(ids).size], [4, 2])
-  })
-
   it("warns if it cannot read the kernel's table, and stays visible there", async function () {
     if (process.platform !== 'linux') this.skip()
     const cluster = randomUUID()
