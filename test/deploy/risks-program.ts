@@ -16,7 +16,8 @@ const peer = await createPeer(options).catch(async (error) => {
 await peer.ready()
 console.log(`ready at ${peer.address}`)
 const witness = await createPeer({
-  cluster: 'witness',
+  cluster: `witness-${peer.id.slice(-8)}`,
+  secret: options.secret,
   discovery: { lan: false },
   storage: { directory: mkdtempSync('/mnt/witness-'), adopt: true },
   acceptRisks: ['temporary-storage'],
