@@ -1,5 +1,5 @@
 /** Peers with overridden behaviour, for tests that inject bugs. */
-import type { Peer, State } from 'quorate'
+import type { ChildrenRange, Peer, State } from 'quorate'
 
 /** Returns a peer whose `state` has overridden members, as recipes see it. */
 export function withState(peer: Peer, change: (state: Peer['state']) => object): Peer {
@@ -20,4 +20,18 @@ export function overlaid<T extends object>(target: T, over: object): T {
 /** Overrides a state so that transactions skip their checks and overwrite concurrent changes. */
 export function withoutChecks(state: State): { transaction: () => object } {
   return { transaction: () => overlaid(state.transaction(), { check: () => {} }) }
+}
+
+/** Hides all names of a folder except the last, and so all contenders except one. */
+export function withOnlyLastName({ local }: State): object {
+  const children = (path: string, range?: ChildrenRange) => {
+    const { names: all, cursor } = local.children(path)
+    const last = all.at(-1)
+    const isInRange = (name: string) =>
+      (range?.after === undefined || name > range.after) &&
+      (range?.before === undefined || name < range.before)
+    const names = last !== undefined && isInRange(last) ? [last] : []
+    return { names: names.slice(0, range?.limit), count: names.length, cursor }
+  }
+  return { local: overlaid(local, { children }) }
 }

@@ -1,7 +1,12 @@
 /** Deliberate bugs for each recipe, to show that its checker detects them. */
 
 import { setTimeout as delay } from 'node:timers/promises'
-import { overlaid, withoutChecks, withState } from '@quorate/test-support/overridden-peer'
+import {
+  overlaid,
+  withOnlyLastName,
+  withoutChecks,
+  withState,
+} from '@quorate/test-support/overridden-peer'
 import type { Peer, State } from 'quorate'
 import type { Recipe } from './fact.ts'
 
@@ -14,9 +19,9 @@ export function sabotaged(peer: Peer, recipe: Recipe): Peer {
 }
 
 const changes: Readonly<Record<Recipe, (state: State) => object>> = {
-  election: withoutEarlierContenders,
-  'read-write': withoutEarlierContenders,
-  semaphore: withoutEarlierContenders,
+  election: withOnlyLastName,
+  'read-write': withOnlyLastName,
+  semaphore: withOnlyLastName,
   'double-barrier': () => ({}),
   queue: (state) => racing(state, (path) => path.includes('/taken/') && !path.includes('/by-')),
   counter: (state) => ({
@@ -36,20 +41,8 @@ const changes: Readonly<Record<Recipe, (state: State) => object>> = {
     create: (path: string, value: Uint8Array, options: object) =>
       state.create(path, value, { ...options, ephemeral: false }),
   }),
-  scheduler: (state) => ({ ...withoutEarlierContenders(state), ...withoutChecks(state) }),
+  scheduler: (state) => ({ ...withOnlyLastName(state), ...withoutChecks(state) }),
   shards: withPrivateShardKeys,
-}
-
-/** Hides all contenders except the last. */
-function withoutEarlierContenders({ local }: State): object {
-  return {
-    local: overlaid(local, {
-      children: (path: string) => {
-        const { names, cursor } = local.children(path)
-        return { names: names.slice(-1), cursor }
-      },
-    }),
-  }
 }
 
 /**

@@ -7,6 +7,7 @@ import { getEventListeners } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
 import { type Held, lock, type RecipePeer, readWriteLock, semaphore } from '@quorate/recipes'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
+import { overlaid, withState } from '@quorate/test-support/overridden-peer'
 import { bootstrapPeers, createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
@@ -186,28 +187,16 @@ describe('locks', function () {
 
   it('a release wakes only the next waiter', async () => {
     let looks = 0
-    const counted = (peer: Peer): RecipePeer => ({
-      id: peer.id,
-      name: peer.name,
-      state: {
-        session: peer.state.session,
-        get cursor() {
-          return peer.state.cursor
-        },
-        create: (...words) => peer.state.create(...words),
-        delete: (...words) => peer.state.delete(...words),
-        sync: (...words) => peer.state.sync(...words),
-        watch: (...words) => peer.state.watch(...words),
-        local: {
-          get: (path) => peer.state.local.get(path),
-          children: (path) => {
-            // One look reads two ranges: the writers, and the readers.
-            looks += 1 / 2
-            return peer.state.local.children(path)
+    const counted = (peer: Peer) =>
+      withState(peer, ({ local }) => ({
+        local: overlaid(local, {
+          children: (path, range) => {
+            // One look reads two ranges: the writers, and the readers. A further page is no new look.
+            if (range.limit === 2) looks += 1 / 2
+            return local.children(path, range)
           },
-        },
-      },
-    })
+        }),
+      }))
     const held = await lockOf(peers[0]).acquire()
     const waiting: Promise<Held>[] = []
     for (let i = 0; i < 20; i++) waiting.push(lockOf(counted(peers[i % 2 === 0 ? 1 : 2])).acquire())

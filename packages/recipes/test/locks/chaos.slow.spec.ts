@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { RecipePeer, RecipeState } from '@quorate/recipes'
 import { recipes, runChaos } from '../support/chaos.ts'
-import { withState } from '../support/overridden-peer.ts'
+import { withOnlyLastName, withState } from '../support/overridden-peer.ts'
 
 const again = { seed: 5, recipe: 'semaphore', chaosMs: 10_000 } as const
 
@@ -33,19 +33,7 @@ describe('recipes in the simulated world', function () {
         session: { id, status, isHeld: true, signal: new AbortController().signal },
       }),
     ],
-    [
-      'an earlier contender that is overlooked',
-      /held at one time/,
-      ({ local }) => ({
-        local: {
-          get: (path) => local.get(path),
-          children: (path) => {
-            const { names, cursor } = local.children(path)
-            return { names: names.slice(-1), cursor }
-          },
-        },
-      }),
-    ],
+    ['an earlier contender that is overlooked', /held at one time/, withOnlyLastName],
     [
       'a key that outlives its session',
       /did not get it again/,

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import type { Peer } from '@quorate/peer'
 import { startScheduler } from '../../src/scheduler/scheduler.ts'
-import { overlaid, withoutChecks, withState } from '../support/overridden-peer.ts'
+import { overlaid, withOnlyLastName, withoutChecks, withState } from '../support/overridden-peer.ts'
 import { pauseIn } from '../support/pause.ts'
 import { type ApplicationRun, FaultInjector } from '../support/troubles.ts'
 import { useWorldTime } from '../support/world-time.ts'
@@ -60,14 +60,7 @@ describe('schedulers in the simulated world', function () {
   })
 
   /** Hides all but the last candidate, so that several peers believe they lead. */
-  const manyLead = ({ state }: Peer) => ({
-    local: overlaid(state.local, {
-      children: (path: string) => {
-        const { names, cursor } = state.local.children(path)
-        return { names: names.slice(-1), cursor }
-      },
-    }),
-  })
+  const manyLead = ({ state }: Peer) => withOnlyLastName(state)
 
   it('nothing runs twice even where more than one believes that it leads', async () => {
     const { problems, leaders } = await run(1, (peer) => withState(peer, () => manyLead(peer)))

@@ -1,5 +1,5 @@
 /** Peers with overridden behaviour, for sabotage. */
-import type { Peer, State } from '@quorate/peer'
+import type { ChildrenRange, Peer, State } from '@quorate/peer'
 
 /** Returns a peer with parts of its state overridden. */
 export function withState(peer: Peer, change: (state: Peer['state']) => object): Peer {
@@ -28,4 +28,18 @@ export function withoutChecks(state: State, below = '/'): { transaction: () => o
       return overlaid(real, { check })
     },
   }
+}
+
+/** Hides all names of a folder except the last, and so all contenders except one. */
+export function withOnlyLastName({ local }: State): object {
+  const children = (path: string, range?: ChildrenRange) => {
+    const { names: all, cursor } = local.children(path)
+    const last = all.at(-1)
+    const isInRange = (name: string) =>
+      (range?.after === undefined || name > range.after) &&
+      (range?.before === undefined || name < range.before)
+    const names = last !== undefined && isInRange(last) ? [last] : []
+    return { names: names.slice(0, range?.limit), count: names.length, cursor }
+  }
+  return { local: overlaid(local, { children }) }
 }
