@@ -21,6 +21,7 @@ const perCopy = {
   'packages/peer/src/async/on-abort.ts waiting': 'each copy adds one listener to a signal',
   'packages/recipes/src/locks/contenders.ts lastListings': 'a cache',
   'packages/recipes/src/locks/contenders.ts tags': 'a cache',
+  'packages/recipes/src/locks/nesting.ts refusals': 'the copy that refuses a call also settles it',
   'packages/recipes/src/locks/permit-check.ts checks': 'a cache',
   'packages/recipes/src/locks/permit-check.ts checksOfTries': 'a cache',
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
@@ -41,7 +42,6 @@ const perCopy = {
   'packages/recipes/src/waiting/time-slices.ts callers': 'each copy has its own slices',
   'packages/recipes/src/waiting/time-slices.ts slice': 'each copy has its own slices',
   'packages/recipes/src/waiting/time-slices.ts last': 'each copy has its own slices',
-  'packages/recipes/src/warning.ts warned': 'each copy warns once',
 }
 
 /** Returns `path name` for each match, where the name is the pattern's first group. */
