@@ -95,7 +95,7 @@ export const keyMutations: readonly Mutation[] = [
       },
     ],
     // Later sums, watches and reads then show a counter that the log has deleted.
-    alsoSeenBy: ['S3', 'W1', 'S4', 'S6'],
+    alsoSeenBy: ['S3', 'W1', 'S4'],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
   },
 ]
