@@ -69,7 +69,7 @@ describe('a store that a callback sets with enterWith', () => {
     assert.deepEqual(seen, Array(8).fill(undefined))
   })
 
-  it('reaches no other job, and jobs keep the store of their caller', async () => {
+  it('reaches no other job, and only a lock keeps the store of its caller', async () => {
     await using cluster = await createTestCluster()
     const [a] = cluster.peers
     const items = queue(a, 'items').json
@@ -79,6 +79,6 @@ describe('a store that a callback sets with enterWith', () => {
       items.process(enter, { concurrency: 3 })
     })
     await cluster.until(() => seen.length === 7)
-    assert.deepEqual(seen, Array(7).fill('own'))
+    assert.deepEqual(seen, ['own', ...Array(6).fill(undefined)])
   })
 })
