@@ -152,7 +152,7 @@ describe('probing an address', function () {
     const result = finalResult(a, child.address)
     await a.nth('probed')
     child.process.kill('SIGKILL')
-    assert.deepEqual(await result, { result: 'absent' })
+    assert.deepEqual(await result, { result: 'absent', isClosed: true })
   })
 
   it('waits for the whole connect timeout where the accept backlog is full', async function () {
