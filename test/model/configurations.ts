@@ -46,6 +46,7 @@ export const configurations = {
   longLag: { ...anyOfTwo, ...voterAndLearner, LAG: 2, EVENTS: 6 },
   longCache: { ...anyOfTwo, ...voterAndLearner, CACHE: 3, CACHING: 0b11, EVENTS: 6 },
   oneDisk,
+  oneDiskWithOperator: { ...oneDisk, KEEPS: 1 },
   threeVoters: { ...allOfThreeVote, EVENTS: 5 },
   onePod: { ...oneReplica, ...podList },
   twoPods: { ...twoReplicas, ...podList },

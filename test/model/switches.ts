@@ -94,7 +94,7 @@ export const clauses: Readonly<Record<string, Clause>> = {
   // It goes on waiting while that majority restarts or is cut off.
   WAIT_FOR_RESTARTS: [8, 'DATA_WINS', 'foreignVolume'],
   // A loser with a disk sets its data aside.
-  SETTING_ASIDE: [8, 'DATA_WINS', 'oneDisk'],
+  SETTING_ASIDE: [8, 'DATA_WINS', 'oneDiskWithOperator'],
 }
 
 /** The assumptions in promela/limits.pml. Without any one of them, a lock can have two holders. */

@@ -43,7 +43,7 @@ inline judgeLoss(a, b) {
     stops = !DISKS && isCandidate(b) && !areRelated(a, b) && isEitherEmpty(a, b) && clusterOf(b).hasData
   :: else ->
     stops = true;
-    joins = (areRelated(a, b) -> !clusterOf(a).hasDiverged : isEitherEmpty(a, b))
+    joins = (areRelated(a, b) -> !clusterOf(a).hasDiverged : isEitherEmpty(a, b) || KEEPS && isOnProbation(a, b))
   fi
 }
 

@@ -83,6 +83,9 @@
 #ifndef CACHING
 #define CACHING 0 /* Once delisted, these may keep their reading for the cache time */
 #endif
+#ifndef KEEPS
+#define KEEPS 0 /* 1 if an operator at once keeps the cluster for which a young one has stopped */
+#endif
 #ifndef AGING
 #define AGING 0 /* 1 if ten minutes may pass */
 #endif

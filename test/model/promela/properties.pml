@@ -83,7 +83,7 @@ inline onLoss(a, b) {
 
 /* The replica `a` leaves its cluster for that of `b`. Only an operator may give up another history. */
 inline onLeaving(a, b) {
-  check(DATA_WINS, !clusterOf(a).hasData || areRelated(a, b))
+  check(DATA_WINS, !clusterOf(a).hasData || areRelated(a, b) || KEEPS)
 }
 
 /* The cluster `c` grants. */
