@@ -91,7 +91,7 @@ export class Replicas {
     const name = `r${++this.#count}`
     const options = { cluster: this.#cluster, name, bootstrap: 'auto', ...this.#options, ...more }
     const [execPath = '', ...execArgv] = [...enter, process.execPath]
-    const all = program === currentProgram ? withTestStorage(options as PeerOptions) : options
+    const all = withTestStorage(options as PeerOptions)
     const child = fork(program, [JSON.stringify(all)], {
       execPath,
       execArgv,
