@@ -58,6 +58,18 @@ describe('a cluster with peers of 0.10.0', function () {
     })
   }
 
+  it('lets an old leader add voters to a cluster whose revisions have started from the clock', async () => {
+    const first = await add({ bootstrap: { expect: 1 } })
+    const { revision } = await first.state.text.set('/key', 'first')
+    const old = await addOld({ priority: 3 })
+    await add({})
+    await until('the old peer leads', () => old.isLeader, 30_000)
+    assert.ok(revision > 2 ** 40)
+    assert.ok((await old.state.text.set('/key', 'old')).revision > revision)
+    await Promise.all([add({ bootstrap: undefined }), add({ bootstrap: undefined })])
+    await until('five peers vote', () => old.quorum.voters.length === 5, 30_000)
+  })
+
   it('has lifelines for the old peer and the new ones, each of which needs both others as watchers', async () => {
     for (const start of [addOld, add, add]) await start({ crashEvidence: 'lifelines' })
     const isCovered = (peer) => {
