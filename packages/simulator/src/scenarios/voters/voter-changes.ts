@@ -394,7 +394,9 @@ function followed(script: Script): { first: SimulatedPeer; others: SimulatedPeer
 function carriesVoters(message: Message): boolean {
   return (
     message.type === 'append' &&
-    message.entries.some(({ entry }) => entry.type === 'configuration' && entry.term > 0)
+    message.entries.some(
+      ({ entry }) => entry.type === 'configuration' && entry.configuration.voters.length > 1,
+    )
   )
 }
 
