@@ -12,7 +12,7 @@ import { shippedPackages } from '@quorate/tools/workspace'
 import { brokenExamples } from './broken-examples.ts'
 import { ExampleRunner } from './example-runner.ts'
 import { type Example, examplesBelow } from './examples.ts'
-import { read, section } from './markdown.ts'
+import { read } from './markdown.ts'
 
 const [version, commit] = Object.entries(commits).at(-1)
 const released = hasCommit(commit) ? releasedExamples() : undefined
@@ -91,8 +91,10 @@ describe(`examples in the manual of ${version}`, function () {
     it(`${placeOf(example)} is broken, and the changelog says what to change`, async () => {
       const [sinceRelease] = read('CHANGELOG.md').split(`\n## ${version}\n`)
       const words = brokenExamples[placeOf(example)]
-      const hasEntry =
-        words !== '' && section(sinceRelease, '### Before you upgrade').includes(words)
+      const steps = sinceRelease
+        .split('\n### ')
+        .find((part) => part.startsWith('Before you upgrade'))
+      const hasEntry = words !== '' && steps.includes(words)
       assert.ok(hasEntry, `no entry under "Before you upgrade" has the words "${words}"`)
       await assert.rejects(assertWorks(example), 'it works, so remove it from broken-examples.ts')
     })
