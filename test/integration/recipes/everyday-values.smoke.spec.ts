@@ -29,6 +29,13 @@ describe('recipes as people write them', function () {
     }
   })
 
+  it('the first addition with ttlMs applies before a later write of its peer', async () => {
+    await using fresh = await createTestCluster({ size: 1 })
+    const { state } = fresh.peers[0]
+    await Promise.all([state.tryAdd('/n', 1n, { ttlMs: 60_000 }), state.text.set('/n', '10')])
+    assert.equal((await state.text.get('/n')).value, '10')
+  })
+
   it('a busy counter resets after its ttlMs', async () => {
     await counter(peer, 'lasting').add(1)
     assert.equal(peer.features.has('add-keeps-expiry'), false)

@@ -227,11 +227,13 @@ export class State {
     options: AbortOptions & AddOptions = noOptions,
   ): Promise<{ sum: bigint; revision: number }> {
     const operation = addOf(path, delta, options, this.#cluster.limits)
-    const isTimed = (options.ttlMs ?? this.#cluster.state.tree.get(path)?.ttlMs) !== undefined
+    const { signal } = options
+    const { revision, keys } = await this.#requests.operate(operation, signal)
+    const isTimed = this.#cluster.state.tree.get(path)?.ttlMs !== undefined
     if (isTimed && !this.features.has('add-keeps-expiry')) {
-      await this.features.enable('add-keeps-expiry', { signal: options.signal })
+      // A wait before the addition would let later writes overtake it. It has applied, so it must not fail.
+      await this.features.enable('add-keeps-expiry', { signal }).catch(() => {})
     }
-    const { revision, keys } = await this.#requests.operate(operation, options.signal)
     return { sum: BigInt(keys[0]?.sum as string), revision }
   }
 
