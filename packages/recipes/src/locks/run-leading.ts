@@ -8,7 +8,8 @@ import { backoffAfter } from '../jobs/backoff.ts'
 import { policies, titleOf } from '../jobs/policy.ts'
 import { JobReporter } from '../jobs/reporter.ts'
 import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
-import { pause, pauseOn } from '../waiting/pause.ts'
+import { pauseUntilStop } from '../peer/end-of-peer.ts'
+import { pause } from '../waiting/pause.ts'
 import { textOf } from '../warning.ts'
 import { type Leadership, withSignal } from './leadership.ts'
 import { settleRelease } from './run.ts'
@@ -62,7 +63,7 @@ async function leadUntilDone<Result>(
     } finally {
       await settleRelease(peer, leadership.resign()).finally(unsubscribe)
     }
-    if (delayMs > 0) await pauseOn(jobs.time, delayMs, signal)
+    if (delayMs > 0) await pauseUntilStop(peer, delayMs, signal)
   }
 }
 

@@ -3,6 +3,9 @@ import { OperationAbandonedError } from '@quorate/peer'
 import type { RecipePeer } from '../arguments.ts'
 import { stoppedError } from '../errors.ts'
 import { isSessionsEnd } from '../keys/outcomes.ts'
+import { Waiter } from '../waiting/waiter.ts'
+
+const watchedPath = '/recipes/end-of-peer'
 
 /**
  * Resolves when the peer has stopped, and rejects with the reason of `signal`. Writes to the
@@ -13,7 +16,16 @@ export async function endOfPeer(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   // With this peer's own cursor, the watch does not ask for a cluster. Gossip needs none.
-  for await (const _ of state.watch('/recipes/end-of-peer', { from: state.cursor, signal }));
+  for await (const _ of state.watch(watchedPath, { from: state.cursor, signal }));
+}
+
+/** Like `pauseOn(jobs.time, …)`, but also ends when the peer stops, so that its timer keeps no process alive. */
+export async function pauseUntilStop(
+  { state, jobs }: RecipePeer,
+  ms: number,
+  signal: AbortSignal,
+): Promise<void> {
+  await new Waiter({ state, time: jobs.time, signal }).wait({ paths: [watchedPath], afterMs: ms })
 }
 
 /**

@@ -232,6 +232,17 @@ describe('run', function () {
       assert.ok(cluster.world.now - from < 100)
     })
 
+    it('ends its delay after an error when the peer stops', async () => {
+      using _time = useWorldTime(cluster.world)
+      const running = leaderElection(peer, 'a').run(assert.fail)
+      await cluster.until('it backs off', () => warnings.length === 6)
+      await cluster.run(100)
+      await done(peer.stop())
+      const from = cluster.world.now
+      await assert.rejects(done(running), { code: 'ERR_QUORATE_STOPPED' })
+      assert.ok(cluster.world.now - from < 100)
+    })
+
     it('rejects when the peer stops, but not as an unhandled rejection', async () => {
       const running = leaderElection(peer, 'a').run(lead)
       await cluster.until('it leads', () => terms.length === 1)
