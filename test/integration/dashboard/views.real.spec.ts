@@ -75,6 +75,19 @@ describe('Dashboard: views', () => {
     assert(second.isHeld)
   })
 
+  it('removes both keys of a writer in one step', async () => {
+    const held = await readWriteLock(two, 'twins').write.acquire()
+    const [{ kind, queue }, ...others] = await rows({ view: 'locks', filter: 'twins' })
+    assert.deepEqual([kind, queue.length, others], ['read-write lock', 1, []])
+    const watch = two.state.watch('/recipes', { recursive: true })
+    assert.equal((await act(server.url, { type: 'release', path: queue[0].path })).status, 200)
+    const { changes } = (await watch.next()).value
+    await watch.return()
+    const folders = changes.map(({ type, path }) => `${type} ${path.split('/')[2]}`)
+    assert.deepEqual(folders, ['delete locks', 'delete read-write-locks'])
+    assert.equal(held.isHeld, false)
+  })
+
   it('lists the services of both views', async () => {
     await services(two, 'keys').announce({ port: 1 })
     await services(two, 'gossip', { view: 'available' }).announce({ port: 2 })
