@@ -1,6 +1,5 @@
 /** Decides whether a peer is deployed, for its refusals and for the risks. */
-import { readLineage } from './ancestors.ts'
-import { supervisorOf } from './main-program.ts'
+import { programLineage, supervisorOf } from './main-program.ts'
 import { isLoopbackHost, isOff } from './parsers.ts'
 import { type Environment, listNames, secretNames, variablesIn } from './variables.ts'
 
@@ -19,7 +18,7 @@ const platforms = {
 export function whyDeployed(
   host: string | undefined,
   env: Environment = process.env,
-  lineage = readLineage,
+  lineage = programLineage,
 ): string | undefined {
   if (host !== undefined && !isLoopbackHost(host)) return `it listens on ${host}`
   const mode = modeOf(env)

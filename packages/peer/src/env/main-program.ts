@@ -1,11 +1,18 @@
 /** Tells the main program of a container or a systemd service from a program that a person has started. */
 import { basename } from 'node:path'
-import { commandOf, fieldOf, isShell, type ProcessEntry } from './ancestors.ts'
+import { commandOf, fieldOf, isShell, type ProcessEntry, readLineage } from './ancestors.ts'
+import { isClusterWorker } from './cluster-worker.ts'
 import type { Environment } from './variables.ts'
 
 const initPrograms = /^(tini(-static)?|(docker|dumb|podman)-init|catatonit)$/
+const interactiveFlags = /^(-\w*[is]|--rcfile|--init-file)/
 
-/** `lineage` starts with this process. The result names what has started it. */
+/** A worker of `node:cluster` is a part of its primary's program. */
+export function programLineage(): ProcessEntry[] {
+  return readLineage().slice(isClusterWorker() ? 1 : 0)
+}
+
+/** `lineage` starts with this program. The result names what has started it. */
 export function supervisorOf(lineage: readonly ProcessEntry[], env: Environment) {
   const end = lineage.findIndex((one, i) => i > 0 && !isLauncher(one))
   const own = end < 0 ? lineage : lineage.slice(0, end)
@@ -20,7 +27,7 @@ function isLauncher(ancestor: ProcessEntry): boolean {
   if (!isShell(name)) return /^(npm|pnpm)$/.test(name) || initPrograms.test(name)
   // Without a command or a script, a shell reads what a person types.
   const command = words.findIndex((word) => !word.startsWith('-'))
-  return command >= 0 && !words.slice(0, command).some((flag) => /^-\w*[is]/.test(flag))
+  return command >= 0 && !words.slice(0, command).some((flag) => interactiveFlags.test(flag))
 }
 
 /** `docker exec` starts a process without a parent, and in a new session, which its orphans keep. */

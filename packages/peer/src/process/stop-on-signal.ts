@@ -11,6 +11,7 @@ import { optionError } from '@quorate/kernel'
 import { clockFrom, performanceOrigin } from '@quorate/runtime'
 import { processWide } from '../async/process-wide.ts'
 import { realTime } from '../async/real-time.ts'
+import { isClusterWorker } from '../env/cluster-worker.ts'
 import { exitDelay } from './exit-delay.ts'
 import { runExitListeners } from './exit-listeners.ts'
 
@@ -186,7 +187,7 @@ export function lacksSigtermHandler(): boolean {
   if (process.platform === 'win32' || !lacks('SIGTERM')) return false
   // pm2 sends SIGINT, and the primary of `node:cluster` may stop its workers with a message.
   if (process.env.pm_id !== undefined) return lacks('SIGINT')
-  return !process.connected || !Reflect.get(process.getBuiltinModule('node:cluster'), 'isWorker')
+  return !isClusterWorker()
 }
 
 /**

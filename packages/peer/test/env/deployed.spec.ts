@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import cluster from 'node:cluster'
+import { skipOn } from '@quorate/kernel/skip-on'
 import { whyDeployed } from '../../src/env/deployed.ts'
 
 /** Each line is a command, the oldest first. A leading `+` starts a new session. */
@@ -91,6 +93,7 @@ describe('a peer is deployed', () => {
   for (const [what, commands, firstPid] of [
     ['in an interactive shell', ['bash', node]],
     ['in a login shell behind an init program', ['tini -- bash', 'bash -l', 'npm start', node]],
+    ['in a shell with its own start-up file', ['bash --rcfile /env.sh', node]],
     ['in a shell that reads its input', ['sh -s one', node]],
     ['under docker exec', [node], 40],
     ['under docker exec with a shell', ['sh -c node', node], 40],
@@ -108,6 +111,18 @@ describe('a peer is deployed', () => {
       assert.equal(why(env, ['/sbin/init', `+${node}`]), service)
       assert.equal(why(env, ['/sbin/init', '+npm start', 'sh -c node', node]), service)
       assert.equal(why(env, ['/sbin/init', '+gnome-terminal-server', '+bash', node]), undefined)
+    }
+  })
+
+  it("as a worker of node:cluster whose primary is a service's main program", function () {
+    skipOn(this, { win32: 'it has no /proc', darwin: 'it has no /proc' })
+    const reasonUnder = (pid) => whyDeployed(undefined, { SYSTEMD_EXEC_PID: `${pid}` })
+    cluster.isWorker = process.connected = true
+    try {
+      assert.equal(reasonUnder(process.ppid), 'it is the main program of a systemd service')
+    } finally {
+      cluster.isWorker = false
+      process.connected = process.channel && true
     }
   })
 })
