@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { constants } from 'node:fs'
 import { link, open, rm, writeFile } from 'node:fs/promises'
 import { homedir, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { isAbsolute, join } from 'node:path'
 import { optionError } from '@quorate/kernel'
 
 const keyBytes = 32
@@ -24,7 +24,10 @@ export async function userKey(): Promise<Uint8Array> {
   const problems: string[] = []
   for (const folder of [homedir, tmpdir]) {
     try {
-      return await readOrCreate(join(folder(), `.quorate-key-${user ?? 'user'}`), user)
+      const path = join(folder(), `.quorate-key-${user ?? 'user'}`)
+      // An empty `HOME` would put a key into each working directory.
+      if (!isAbsolute(path)) throw new Error(`${path} is not an absolute path`)
+      return await readOrCreate(path, user)
     } catch (error) {
       const { code, resource, message } = error as NodeJS.ErrnoException & { resource?: string }
       problems.push(code === 'ERR_ACCESS_DENIED' ? `--permission forbids ${resource}` : message)

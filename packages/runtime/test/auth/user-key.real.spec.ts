@@ -46,6 +46,11 @@ describe("the user's key", () => {
     assert.deepEqual(fs.readdirSync(temporary), [name])
   })
 
+  it('is not kept in the working directory if HOME is empty', async () => {
+    process.env.HOME = ''
+    assert.deepEqual(await userKey(), fs.readFileSync(join(temporary, name)))
+  })
+
   for (const [what, plant, cause] of [
     ['that others can read', (path) => fs.chmodSync(path, 0o644), /other users can use/],
     ['that is cut short', (path) => fs.truncateSync(path, 16), /is not a key/],
