@@ -38,6 +38,7 @@ export async function buildImage(): Promise<void> {
     await peer.stop()`
   await promisify(execFile)(process.execPath, [...imports, '--eval', withWorker], {
     cwd: folder,
-    env: image.env,
+    // With the image's `NODE_ENV`, this peer would count as deployed.
+    env: { ...image.env, NODE_ENV: 'development' },
   })
 }

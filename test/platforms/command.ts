@@ -1,5 +1,6 @@
 /** The tests of the `quorate` command on Windows' Node, against a peer in this process. */
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
@@ -11,18 +12,20 @@ import { lock } from 'quorate/recipes'
 import { windowsNode } from './programs.ts'
 import { commandProgram } from './project.ts'
 import type { Platform } from './suite.ts'
-import { patienceMs, Script } from './system.ts'
+import { patienceMs, Script, withSecret } from './system.ts'
 
 export function describeTheCommand(platform: Platform): void {
   describe('the command, against a peer on Linux', () => {
     const started: Script[] = []
+    const secret = randomUUID()
     let cluster: string
     let peer: Peer
 
     function start(...words: string[]): Script {
       const timeout = `--timeout=${patienceMs * timeScale}ms`
       const flags = ['-c', cluster, '--no-lan', '--seeds', peer.address, timeout]
-      const script = new Script(platform.system, commandProgram, ...flags, ...words)
+      const system = withSecret(platform.system, secret)
+      const script = new Script(system, commandProgram, ...flags, ...words)
       started.push(script)
       return script
     }
@@ -36,7 +39,7 @@ export function describeTheCommand(platform: Platform): void {
     beforeEach(async () => {
       cluster = uniqueCluster('command')
       // The session outlasts the test, so that the watchdog's deadline ends no program.
-      const options = { cluster, name: 'linux', timing: { sessionTimeoutMs: 600_000 } }
+      const options = { cluster, secret, name: 'linux', timing: { sessionTimeoutMs: 600_000 } }
       peer = await createPeer({ ...options, bootstrap: { expect: 1 }, voters: 1 })
       await peer.ready()
     })

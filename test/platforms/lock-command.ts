@@ -1,19 +1,21 @@
 /** The tests of `quorate lock` on another runtime for Linux, against a peer in this process. */
 import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
 import { bootstrapPeers, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import type { Peer } from 'quorate'
 import { commandProgram } from './project.ts'
 import type { Platform } from './suite.ts'
-import { patienceMs, Script } from './system.ts'
+import { patienceMs, Script, withSecret } from './system.ts'
 
 export function describeTheLockCommand(platform: Platform): void {
   describe('quorate lock', () => {
     const cluster = uniqueCluster('lock')
+    const secret = randomUUID()
     let peer: Peer
 
     before(async () => {
       // The session outlasts the test, so that the watchdog's deadline ends no program.
-      const options = { cluster, timing: { sessionTimeoutMs: 600_000 } }
+      const options = { cluster, secret, timing: { sessionTimeoutMs: 600_000 } }
       peer = (await bootstrapPeers(1, options))[0] as Peer
     })
     after(() => stopAll([peer]))
@@ -31,7 +33,7 @@ export function describeTheLockCommand(platform: Platform): void {
         `--timeout=${patienceMs}ms`,
       ]
       const words = [commandProgram, ...flags, 'lock', name, '--', ...program]
-      const script = new Script({ ...platform.system, runtime }, ...words)
+      const script = new Script({ ...withSecret(platform.system, secret), runtime }, ...words)
       await script.ends()
       return script.stdout
     }

@@ -20,6 +20,11 @@ export interface System {
   stop?(): Promise<void>
 }
 
+/** A system has its own home directory, so it shares no user's key with the test's process. */
+export function withSecret(system: System, secret: string): System {
+  return { ...system, env: { ...system.env, QUORATE_SECRET: secret } }
+}
+
 /** A script that runs on a system. It prints to files, because Node under Wine cannot use a pipe of Linux. */
 export class Script {
   readonly #child: ChildProcess

@@ -61,8 +61,9 @@ async function timeGet({ build, name, cluster }: Side): Promise<number> {
     '--timeout=60s',
   ]
   const args = [await commandOf(build), 'get', '/fan', ...flags]
+  // The command must find the user's key, but not the user's `QUORATE_` variables and compile cache.
+  const { HOME, TMPDIR } = process.env
   const sinceMs = performance.now()
-  // The user's `QUORATE_` variables and compile cache must not reach the command.
-  await promisify(execFile)(process.execPath, args, { env: {}, timeout: 120_000 })
+  await promisify(execFile)(process.execPath, args, { env: { HOME, TMPDIR }, timeout: 120_000 })
   return performance.now() - sinceMs
 }
