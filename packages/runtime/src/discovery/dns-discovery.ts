@@ -7,7 +7,7 @@ import { type Address, type Clock, formatAddress, parseAddress } from '@quorate/
 import type { Counters } from '../counters.ts'
 import type { DnsName } from '../names/dns-name.ts'
 import type { NameResolver } from '../names/name-resolver.ts'
-import { isOwnName } from '../names/own-name.ts'
+import { isOwnName } from '../net/own-name.ts'
 import { reachableAddress } from '../net/routable.ts'
 import { OngoingWarning } from '../warnings.ts'
 import { lookupPausesMs, Poller } from './poller.ts'

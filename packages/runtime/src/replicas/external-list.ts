@@ -15,8 +15,8 @@ import type { DiscoverySources } from '../discovery/options.ts'
 import { isAbsence } from '../names/answer.ts'
 import { type DnsName, parseHostName } from '../names/dns-name.ts'
 import type { NameResolver } from '../names/name-resolver.ts'
-import { isOwnName } from '../names/own-name.ts'
 import { isLoopback } from '../net/addresses.ts'
+import { isOwnName } from '../net/own-name.ts'
 import { reachableAddress } from '../net/routable.ts'
 
 export interface ExternalListOptions {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { hostname } from 'node:os'
 import { parseDnsName } from '../../src/names/dns-name.ts'
-import { isOwnName } from '../../src/names/own-name.ts'
+import { isOwnName } from '../../src/net/own-name.ts'
 import { checkSeeds } from '../../src/replicas/check-seeds.ts'
 import { readExternalList } from '../../src/replicas/external-list.ts'
 import { listKind } from '../../src/replicas/list-port.ts'

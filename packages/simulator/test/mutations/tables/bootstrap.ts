@@ -33,7 +33,7 @@ export const bootstrapMutations: readonly Mutation[] = [
     name: 'a cluster in memory starts at revision 0',
     edits: [
       {
-        file: 'cluster/src/bootstrap/first-revision.ts',
+        file: 'cluster/src/settings/first-revision.ts',
         find: 'if (others.some(ignores)) return 0',
         replace: 'return 0',
       },

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { firstRevision } from '../../src/bootstrap/first-revision.ts'
+import { firstRevision } from '../../src/settings/first-revision.ts'
 import { memberWith } from '../builder.ts'
 
 describe('the first revision of a cluster in memory', () => {

@@ -1,8 +1,8 @@
 /** Recognizes a listed name that stands for this peer, although it resolves to no address of it. */
 import { hostname } from 'node:os'
 import { type Address, parseAddress } from '@quorate/kernel'
-import { isLoopback } from '../net/addresses.ts'
-import type { DnsName } from './dns-name.ts'
+import type { DnsName } from '../names/dns-name.ts'
+import { isLoopback } from './addresses.ts'
 
 /** Where Debian's hosts file points the machine's own name. */
 const debianOwnHost = '127.0.1.1'
