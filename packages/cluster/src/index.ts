@@ -34,8 +34,6 @@ export { findsStalled, stalledVoters } from './health/stalled-voters.ts'
 export { type Holding, Host } from './host.ts'
 /** @internal */
 export { type LifelineStatus, lifelineCoverage, lifelineReasons } from './lifelines/status.ts'
-/** @internal */
-export { leaseMsAt } from './load/election-timeout.ts'
 export { crashMarginOf } from './readiness/failure-tolerance.ts'
 /** @internal */
 export { release } from './reports/release.ts'

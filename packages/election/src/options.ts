@@ -2,6 +2,7 @@
 import {
   assert,
   type Instant,
+  leaseMsAt,
   longestLeaseMs,
   type PeerId,
   type Random,
@@ -50,8 +51,8 @@ export function checkTiming(timing: ElectionOptions['timing']): void {
     `leaseMs (${timing.leaseMs}) must be at most electionTimeoutMs minus the drift bound (${longest})`,
   )
   assert(
-    timing.heartbeatMs > 0 && timing.heartbeatMs < timing.leaseMs,
-    `heartbeatMs (${timing.heartbeatMs}) must be positive and less than leaseMs (${timing.leaseMs})`,
+    timing.heartbeatMs > 0 && timing.heartbeatMs < leaseMsAt(timing),
+    `heartbeatMs (${timing.heartbeatMs}) must be positive and less than the lease (${leaseMsAt(timing)})`,
   )
   assert(timing.roundMs > 0, `roundMs (${timing.roundMs}) must be greater than zero`)
 }

@@ -70,7 +70,7 @@ describe('the promise of a voter whose timing differs from the leader’s', () =
       }
       hear({ type: 'beat-ack', term: 2, round: 1, electionTimeoutMs }, 500)
       assert.deepEqual(
-        [550, 1_400, 1_450].map((now) => leader.isLeader(now)),
+        [550, 1_300, 1_350].map((now) => leader.isLeader(now)),
         [true, isLong, false],
       )
     })

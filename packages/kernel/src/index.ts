@@ -71,15 +71,18 @@ export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'
 export { RepeatedRequests } from './repeated-requests.ts'
 export { mayHoldSecret, notShown, shownOfUnknown, withoutSecrets } from './secrecy.ts'
 export { assumedBytesPerMs, minWindowBytes, SendWindow } from './send-window.ts'
+/** @internal */
 export {
   datacenterTiming,
   economyTiming,
   lanTiming,
+  leaseMsAt,
   localTiming,
   longestLeaseMs,
   type PeriodTiming,
   safeShareMs,
   safetyPeriodOf,
+  slewBoundOf,
   type Timing,
   wanTiming,
 } from './timing.ts'

@@ -11,11 +11,15 @@ export interface Timing {
    */
   readonly electionTimeoutMs: number
   /**
-   * How long the leader's lease lasts, from sending a heartbeat that a majority acknowledged. At
-   * most electionTimeoutMs · (1 − driftBound)² / (1 + driftBound), or two peers might lead at once.
+   * The limit of the leader's lease, from sending a heartbeat that a majority acknowledged. At most
+   * electionTimeoutMs · (1 − driftBound)² / (1 + driftBound). The leader also ends its lease after
+   * `safeShareMs(electionTimeoutMs, driftBound)`, or two peers might lead at once.
    */
   readonly leaseMs: number
-  /** Two clocks advance at rates between 1 − driftBound and 1 + driftBound of true time. */
+  /**
+   * Clocks advance at rates between 1 − driftBound and 1 + driftBound of true time, unless a time
+   * service corrects them. Leases and sessions allow 1/12 for that.
+   */
   readonly driftBound: number
   /** The election step timeout: how long a candidate waits for one answer (bully) or one ballot. */
   readonly roundMs: number
@@ -39,7 +43,7 @@ export const lanTiming: Timing = {
   heartbeatMs: 50,
   // Longer than a garbage collection pause. A leader that hangs for longer is replaced.
   electionTimeoutMs: 400,
-  // Below stickiness · (1 − ρ)²/(1 + ρ) = 377, with a margin for acknowledgement latency.
+  // A leader uses 331 ms of it.
   leaseMs: 350,
   // A hundred times the drift of hardware clocks, because virtual machine clocks are worse.
   driftBound: 0.02,
@@ -63,7 +67,7 @@ export const datacenterTiming: Timing = {
   heartbeatMs: 30,
   // Longer than TCP's first retransmission timeout (200 ms).
   electionTimeoutMs: 250,
-  // Below stickiness · (1 − ρ)²/(1 + ρ) = 235.
+  // A leader uses 207 ms of it.
   leaseMs: 230,
   driftBound: 0.02,
   roundMs: 20,
@@ -85,7 +89,7 @@ export const economyTiming: Timing = {
   heartbeatMs: 250,
   // A session outlasts three of these.
   electionTimeoutMs: 1_600,
-  // Below stickiness · (1 − ρ)²/(1 + ρ) = 1,506.
+  // A leader uses 1,326 ms of it.
   leaseMs: 1_400,
   // Heartbeats replace most probes, so fewer heartbeats alone would cause more datagrams.
   probeIntervalMs: 1_000,
@@ -96,7 +100,7 @@ export const localTiming: Timing = {
   heartbeatMs: 15,
   // A hung leader is replaced in a tenth of a second, yet garbage collection pauses still fit.
   electionTimeoutMs: 120,
-  // Below stickiness · (1 − ρ)²/(1 + ρ) = 113.
+  // A leader uses 99 ms of it.
   leaseMs: 100,
   // One machine has one clock; its peers differ only by when they read it. Kept for safety.
   driftBound: 0.02,
@@ -114,7 +118,7 @@ export const wanTiming: Timing = {
   heartbeatMs: 250,
   // Eight round trips, so that a burst of loss and its retransmission cause no election.
   electionTimeoutMs: 2_500,
-  // Below stickiness · (1 − ρ)²/(1 + ρ) = 2,354, with a margin for a slow acknowledgement.
+  // A leader uses 2,073 ms of it.
   leaseMs: 2_200,
   driftBound: 0.02,
   // Two round trips.
@@ -135,16 +139,42 @@ export function safetyPeriodOf({ sessionTimeoutMs, safetyPeriodMs = 0 }: PeriodT
   return Math.max(sessionTimeoutMs, safetyPeriodMs)
 }
 
-/** The longest lease that cannot overlap the next leader's, for any drift within the bound. */
+/** The highest `leaseMs` that a timing may have. */
 export function longestLeaseMs(electionTimeoutMs: number, driftBound: number): number {
-  return safeShareMs(electionTimeoutMs, driftBound)
+  return (electionTimeoutMs * (1 - driftBound) ** 2) / (1 + driftBound)
+}
+
+/**
+ * How long a leader relies on a heartbeat that asks the voters for this election timeout. It can be
+ * less than `leaseMs`, which allows only for drift.
+ * @internal
+ */
+export function leaseMsAt(
+  timing: Pick<Timing, 'leaseMs' | 'electionTimeoutMs' | 'driftBound'>,
+  electionTimeoutMs = timing.electionTimeoutMs,
+): number {
+  const safeMs = (ms: number) => Math.floor(safeShareMs(ms, timing.driftBound))
+  if (electionTimeoutMs > timing.electionTimeoutMs) return safeMs(electionTimeoutMs)
+  return Math.min(timing.leaseMs, safeMs(timing.electionTimeoutMs))
+}
+
+/**
+ * How much faster or slower than true time a clock may run. By default, chrony corrects an offset at
+ * up to 1/12 (`maxslewrate`). No measurement can replace this bound, because a correction may begin
+ * after a holder is cut off.
+ * @internal
+ */
+export function slewBoundOf(driftBound: number): number {
+  return Math.max(driftBound, 1 / 12)
 }
 
 /**
  * How much of `durationMs`, granted by another peer's clock, is certainly valid by the local clock.
- * The other clock may be fast and the local one slow. The second factor covers an undetected
- * suspension, because the wall clock that detects it may be equally slow (see `Suspension`).
+ * The other clock may be fast and the local one slow, each by a slew. The last factor covers a
+ * suspension that drift hides (see `Suspension`). A slew hides none, because it moves both of a
+ * machine's clocks alike.
  */
 export function safeShareMs(durationMs: number, driftBound: number): number {
-  return (durationMs * (1 - driftBound) ** 2) / (1 + driftBound)
+  const slew = slewBoundOf(driftBound)
+  return ((durationMs * (1 - slew)) / (1 + slew)) * (1 - driftBound)
 }

@@ -29,6 +29,7 @@ import {
 import { presetsOf } from './faults/presets.ts'
 import { restoreDisks } from './faults/restored-disks.ts'
 import { scaleUpDuringStall } from './faults/scale-up.ts'
+import { keepSlewing } from './faults/slews.ts'
 import { UselessData } from './faults/useless-data.ts'
 import type { Broken, Observer } from './observe/observer.ts'
 import { Simulation } from './simulation.ts'
@@ -92,6 +93,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     world.processor = new Processor(world, processor)
     simulation.count('runs-on-shared-cores')
   }
+  if (seed % 7 >= 3) keepSlewing(simulation)
   simulation.count(`runs-${kind}`)
   simulation.count(`presets-${plan.presets}`)
   simulation.trace.note('world', 'plan', () => describePlan(plan))

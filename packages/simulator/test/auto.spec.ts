@@ -69,7 +69,7 @@ describe('automatic replicas', () => {
       wait(10)
       longestMs = Math.max(longestMs, (host.sessionDeadline ?? 0) - process.clock.now())
     }
-    assert.ok(longestMs > 2_000 && longestMs <= 4_700, `${longestMs} ms`)
+    assert.ok(longestMs > 2_000 && longestMs <= 4_147, `${longestMs} ms`)
   })
 
   it('wait a whole session timeout after the list has changed', () => {
@@ -78,9 +78,9 @@ describe('automatic replicas', () => {
     wait(2_000)
     // It could have been a leader that granted a session just before it died.
     start('second').peer.crash({ losesPower: false })
-    wait(5_500)
-    assert.equal(first.host.cluster.clusterId, undefined)
     wait(5_000)
+    assert.equal(first.host.cluster.clusterId, undefined)
+    wait(5_500)
     assert.ok(first.host.isLeader)
   })
 

@@ -145,8 +145,8 @@ describe('an idle cluster', function () {
   this.timeout(60_000)
 
   for (const [heartbeatMs, marginMs] of [
-    [50, 300],
-    [100, 250],
+    [50, 280],
+    [100, 230],
   ] as const) {
     it(`keeps ${marginMs} ms of its lease with a heartbeat every ${heartbeatMs} ms`, () => {
       const script = new Script({ timing: { ...lanTiming, heartbeatMs } })

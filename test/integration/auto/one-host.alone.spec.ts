@@ -1,4 +1,4 @@
-/** The leader must see the end of three processes within its lease of 350 ms, so these tests run alone. */
+/** The leader must see the end of three processes within its lease of 331 ms, so these tests run alone. */
 import assert from 'node:assert/strict'
 import { onEachTransport } from '@quorate/test-support/each-transport'
 import { leaderFirst, Replicas } from '@quorate/test-support/processes/replicas'

@@ -15,6 +15,7 @@ import {
   type ReplicaList,
   safeShareMs,
   safetyPeriodOf,
+  slewBoundOf,
   type Timing,
 } from '@quorate/kernel'
 import * as clause from './clauses/index.ts'
@@ -70,6 +71,20 @@ export class Listing {
 
   get lagMs(): number {
     return this.isExact ? 0 : this.#options.list.lagMs
+  }
+
+  /** The lag by this replica's clock, if that runs fast. A wait for the list must last this long. */
+  get maxLagMs(): number {
+    return this.lagMs * (1 + this.#slewBound)
+  }
+
+  /** The lag by this replica's clock, if that runs slow. The list may have changed by then. */
+  get minLagMs(): number {
+    return this.lagMs * (1 - this.#slewBound)
+  }
+
+  get #slewBound(): number {
+    return slewBoundOf(this.#options.timing.driftBound)
   }
 
   get cacheMs(): number {
@@ -164,7 +179,7 @@ export class Listing {
    */
   staleUntil(silent: readonly Address[]): Instant {
     if (this.isExact) return never
-    const after = (at: Instant, ms: number) => at + ms * (1 + this.#options.timing.driftBound)
+    const after = (at: Instant, ms: number) => at + ms * (1 + this.#slewBound)
     const cached = silent.map((address) => after(this.#absent.get(address) ?? never, this.cacheMs))
     return Math.max(after(this.#changedAt, this.lagMs), ...cached)
   }
@@ -196,7 +211,7 @@ export class Listing {
     this.#wallOffsetMs = wallMs - now
     if (this.hasSelf) this.#listedAt = startedAt
     if (dropped.includes(this.#options.address)) this.#droppedAt = now
-    const cachedUntil = this.#droppedAt + this.cacheMs * (1 + this.#options.timing.driftBound)
+    const cachedUntil = this.#droppedAt + this.cacheMs * (1 + this.#slewBound)
     this.#isRemoved = clause.removalStands({
       hasSelf: this.hasSelf,
       readAt: startedAt,
@@ -225,7 +240,7 @@ export class Listing {
   /** Records that an address has neither answered nor refused a connection. */
   onSilent(address: Address): void {
     const endedAt = this.#ended.get(address) ?? Number.POSITIVE_INFINITY
-    const { readAt, lagMs } = this
+    const { readAt, minLagMs: lagMs } = this
     const isInList = this.#addresses.has(address)
     if (clause.lapsingProof({ isInList, endedAt, readAt, lagMs })) this.onAlive(address)
   }
@@ -244,8 +259,8 @@ export class Listing {
 
   /** A reading that began after every cache has expired is the whole truth about an address. */
   #forget(readAt: Instant): void {
-    const { timing, maxTimeoutMs } = this.#options
-    const [cacheMs, timeoutMs] = [this.cacheMs * (1 + timing.driftBound), maxTimeoutMs()]
+    const cacheMs = this.cacheMs * (1 + this.#slewBound)
+    const timeoutMs = this.#options.maxTimeoutMs()
     const isKept = (since: Instant) => clause.remembering({ since, readAt, cacheMs, timeoutMs })
     for (const [address, since] of this.#absent) {
       if (!isKept(since) || this.#addresses.has(address)) this.#absent.delete(address)

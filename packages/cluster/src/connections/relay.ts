@@ -100,11 +100,10 @@ export class Relay {
 
   /**
    * From this pause between probes on, members without a link are tried. That comes sooner if a
-   * safety period has few heartbeats, but the linked peers always get the first try.
+   * safety period has few heartbeats, or the session would end before the relay starts.
    */
   get #furtherMs(): number {
-    const inTimeMs = safetyPeriodOf(this.#options.timing) / 5
-    return Math.min(this.#renewalMs, Math.max(4 * this.#lookEveryMs, inTimeMs))
+    return Math.min(this.#renewalMs, safetyPeriodOf(this.#options.timing) / 5)
   }
 
   /** The relay for `peer`; undefined if there is none. */

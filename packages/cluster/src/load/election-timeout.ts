@@ -1,5 +1,5 @@
 /** The election timeout that a leader asks for can exceed the usual one. */
-import { longestLeaseMs, type Timing } from '@quorate/kernel'
+import type { Timing } from '@quorate/kernel'
 
 /** The longest wait for the replacement of a leader that hangs, however long sessions last. */
 export const maxElectionTimeoutMs = 5_000
@@ -10,13 +10,4 @@ export const maxElectionTimeoutMs = 5_000
  */
 export function longestElectionTimeoutMs({ sessionTimeoutMs, electionTimeoutMs }: Timing): number {
   return Math.max(electionTimeoutMs, Math.min(sessionTimeoutMs / 2, maxElectionTimeoutMs))
-}
-
-/**
- * The lease that goes with an election timeout.
- * @internal
- */
-export function leaseMsAt(timing: Timing, electionTimeoutMs = timing.electionTimeoutMs): number {
-  if (electionTimeoutMs <= timing.electionTimeoutMs) return timing.leaseMs
-  return Math.floor(longestLeaseMs(electionTimeoutMs, timing.driftBound))
 }

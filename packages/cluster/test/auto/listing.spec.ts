@@ -4,11 +4,14 @@ import { Listing } from '../../src/auto/listing.ts'
 
 const [own, other] = ['10.0.0.1:7', '10.0.0.2:7']
 
+/** How long this time can seem to a clock that a time service speeds up. */
+const slewed = (ms: number) => ms * (1 + 1 / 12)
+
 function listingOf(...addresses: string[]) {
   const listing = new Listing({
     list: { kind: 'external', lagMs: 2_000, cacheMs: 32_000 },
     address: own,
-    timing: { ...lanTiming, driftBound: 0 },
+    timing: lanTiming,
     ownTimeoutMs: 5_000,
     maxTimeoutMs: () => 5_000,
   })
@@ -20,30 +23,30 @@ function listingOf(...addresses: string[]) {
 
 describe('the list of replicas', () => {
   it('settles after the lag if no replica has dropped out', () => {
-    assert.equal(listingOf(own).listing.staleUntil([]), 2_000)
+    assert.equal(listingOf(own).listing.staleUntil([]), slewed(2_000))
   })
 
   it('settles after the cache time if a silent replica has dropped out', () => {
     const { listing, read } = listingOf(own, other)
     read(1_000, own)
     assert.deepEqual([...listing.absent], [other])
-    assert.equal(listing.staleUntil([other]), 33_000)
-    assert.equal(listing.staleUntil([]), 3_000)
+    assert.equal(listing.staleUntil([other]), 1_000 + slewed(32_000))
+    assert.equal(listing.staleUntil([]), 1_000 + slewed(2_000))
   })
 
   it('does not wait for a replica that is known to have ended', () => {
     const { listing, read } = listingOf(own, other)
     listing.onEnded(other, 500)
     read(1_000, own)
-    assert.equal(listing.staleUntil([other]), 3_000)
+    assert.equal(listing.staleUntil([other]), 1_000 + slewed(2_000))
   })
 
   it('remembers a dead member that it never showed, until a reading outlasts the cache', () => {
     const { listing, read } = listingOf(own)
     listing.onMissing(other, 1_000)
-    read(40_000, own)
-    assert.deepEqual([...listing.absent], [other])
     read(44_000, own)
+    assert.deepEqual([...listing.absent], [other])
+    read(46_000, own)
     assert.deepEqual([...listing.absent], [])
   })
 

@@ -7,7 +7,14 @@
  * was requested, so the acknowledging majority knew of no later term at the time of the request.
  * Linearizable reads and keep-alives rely on this.
  */
-import { type Instant, majority, type PeerId, type Term } from '@quorate/kernel'
+import {
+  type Instant,
+  leaseMsAt,
+  majority,
+  type PeerId,
+  type Term,
+  type Timing,
+} from '@quorate/kernel'
 import type { ElectionMessage } from '../message.ts'
 import type { Outbox } from '../outbox.ts'
 import type { VoterSet } from '../voting/voter-set.ts'
@@ -33,7 +40,7 @@ export interface Periods {
 export interface LeaderLeaseOptions {
   readonly id: PeerId
   readonly term: Term
-  readonly timing: { readonly heartbeatMs: number; readonly leaseMs: number }
+  readonly timing: Pick<Timing, 'heartbeatMs' | 'leaseMs' | 'electionTimeoutMs' | 'driftBound'>
   /** Returns the stickiness that a heartbeat asks for; undefined if the timing never changes. */
   readonly electionTimeoutMs?: () => number | undefined
   /** Returns the periods of the next round, if they are longer than those of `timing`. */
@@ -116,7 +123,8 @@ export class LeaderLease {
   resetCount(now: Instant, isOfOthers = true): void {
     const { voters } = this.#voterSet
     this.#needed = majority(voters.length) - (this.#voterSet.votes ? 1 : 0)
-    if (isOfOthers) this.#graceUntil = now + (this.#longPeriods?.()?.leaseMs ?? this.#leaseMs)
+    if (isOfOthers)
+      this.#graceUntil = now + (this.#longPeriods?.()?.leaseMs ?? leaseMsAt(this.#timing))
     this.#leaseUntil = Number.NEGATIVE_INFINITY
     this.#confirmedRound = 0
     this.forgetRemovedPeers()
@@ -286,9 +294,10 @@ export class LeaderLease {
     this.#round++
     this.#sentAt[this.#round % windowRounds] = now
     const long = this.#longPeriods?.()
-    const leaseMs = long?.leaseMs ?? this.#leaseMs
+    const usualMs = leaseMsAt(this.#timing)
+    const leaseMs = long?.leaseMs ?? usualMs
     this.#echoedLeaseMs[this.#round % windowRounds] = leaseMs
-    this.#roundLeaseMs[this.#round % windowRounds] = long?.needsEcho ? this.#leaseMs : leaseMs
+    this.#roundLeaseMs[this.#round % windowRounds] = long?.needsEcho ? usualMs : leaseMs
     const electionTimeoutMs = long?.electionTimeoutMs ?? this.#electionTimeoutMs?.()
     const plain = { type: 'beat', term: this.#term, round: this.#round } as const
     const timed = electionTimeoutMs === undefined ? plain : { ...plain, electionTimeoutMs }

@@ -7,7 +7,7 @@ function leadership(voters: readonly string[]): { lease: LeaderLease; outbox: Ou
   const voterSet = new VoterSet('a')
   voterSet.voters = voters
   const outbox = new Outbox()
-  const timing = { heartbeatMs: 50, leaseMs: 350 }
+  const timing = { heartbeatMs: 50, leaseMs: 350, electionTimeoutMs: 500, driftBound: 0.02 }
   const made = new LeaderLease({ id: 'a', term: 1, timing, voterSet, outbox })
   made.resetCount(0)
   outbox.take()
@@ -78,7 +78,7 @@ describe('leader lease', () => {
     const voterSet = new VoterSet('a')
     voterSet.voters = ['a']
     voterSet.learners = ['b']
-    const timing = { heartbeatMs: 50, leaseMs: 350 }
+    const timing = { heartbeatMs: 50, leaseMs: 350, electionTimeoutMs: 500, driftBound: 0.02 }
     const made = new LeaderLease({ id: 'a', term: 1, timing, voterSet, outbox: new Outbox() })
     made.resetCount(0)
     made.onAck('b', 1, 1)

@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict'
-import { lanTiming } from '@quorate/kernel'
+import { lanTiming, leaseMsAt } from '@quorate/kernel'
 import { Bench } from '../support/harness.ts'
 
 const three = ['a', 'b', 'c']
 const last = { term: 4, index: 10 }
-const { electionTimeoutMs, leaseMs, heartbeatMs } = lanTiming
+const { electionTimeoutMs, heartbeatMs } = lanTiming
+const leaseMs = leaseMsAt(lanTiming)
 
 for (const algorithm of ['bully', 'ring'] as const) {
   describe(`election: the lease (${algorithm})`, () => {

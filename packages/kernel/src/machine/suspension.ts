@@ -21,9 +21,7 @@ import type { Instant } from './machine.ts'
 /**
  * Lost time above this threshold counts as a suspension; smaller amounts show only in `unseenMs`.
  * Wall clocks are read in whole milliseconds and get adjusted by a few, which must not depose a
- * leader. The threshold is also below the 34 ms margin between the lease of the `lan` preset (350
- * ms) and the longest safe lease (384 ms), so two leases could not overlap even by the monotonic
- * clock alone.
+ * leader.
  */
 export const suspensionMs = 25
 

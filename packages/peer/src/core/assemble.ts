@@ -1,7 +1,8 @@
 /** Creates the components of a peer, connects them, and starts its host. */
 
 import type { ClusterCommand } from '@quorate/cluster'
-import { crashMarginOf, leaseMsAt, QuorumWatch } from '@quorate/cluster'
+import { crashMarginOf, QuorumWatch } from '@quorate/cluster'
+import { leaseMsAt } from '@quorate/kernel'
 import { AdminRequests } from '../admin/admin-requests.ts'
 import { ClusterChoice } from '../admin/cluster-choice.ts'
 import { Features } from '../admin/features.ts'

@@ -26,7 +26,8 @@ export const riskTable = {
   'swallowed-sigterm':
     'SIGTERM does not arrive, and each deploy cuts jobs off; start Node directly, or with exec',
   'short-grace-period': 'jobs may be killed during the drain; raise terminationGracePeriodSeconds',
-  'clock-speed': 'a lock can have two holders; check the clock source and time service of both',
+  'clock-speed':
+    'TTLs and rate limits are off, and a clock that is more than 8.3% off can give a lock two holders; check the clock source and time service of both',
   ...lastingRisks,
 }
 

@@ -3,7 +3,7 @@
  * lease or the session lasts. The machines measure the stalls, so this needs no timer.
  */
 import type { ClusterNotice } from '@quorate/cluster'
-import { type Clock, type Instant, lanTiming, type Timing } from '@quorate/kernel'
+import { type Clock, type Instant, lanTiming, leaseMsAt, type Timing } from '@quorate/kernel'
 
 /** A measured stall omits the time until the next step was due, so both shares leave a margin. */
 const sessionShare = 1 / 2
@@ -30,7 +30,7 @@ export interface StallWarningFields {
 export interface StallWarningOptions {
   readonly clock: Pick<Clock, 'now'>
   /** The cluster's current timing. */
-  readonly timing: () => Pick<Timing, 'leaseMs' | 'sessionTimeoutMs'>
+  readonly timing: () => Timing
   /** The lease that applies now, if it can differ from that of `timing`. */
   readonly leaseMs?: () => number
   /** Whether the machines run in a worker thread, which the application cannot block. */
@@ -64,15 +64,16 @@ export class StallWarning {
   }
 
   get #leaseMs(): number {
-    return this.#options.leaseMs?.() ?? this.#options.timing().leaseMs
+    return this.#options.leaseMs?.() ?? leaseMsAt(this.#options.timing())
   }
 
   #limitNear({ ms, role }: Stall, now: Instant): Limit | undefined {
-    const { leaseMs, sessionTimeoutMs } = this.#options.timing()
-    if (ms >= sessionShare * sessionTimeoutMs) return 'session'
+    const timing = this.#options.timing()
+    const leaseMs = leaseMsAt(timing)
+    if (ms >= sessionShare * timing.sessionTimeoutMs) return 'session'
     if (role === 'learner' || ms < leaseShare * leaseMs) return undefined
     // Any voter may be the next leader.
-    if (leaseMs < lanTiming.leaseMs) return 'lease'
+    if (leaseMs < leaseMsAt(lanTiming)) return 'lease'
     if (role !== 'leader' || ms < leaseMs) return undefined
     this.#leasesLostAt = [...this.#leasesLostAt.filter((at) => now - at < lostLeasesWindowMs), now]
     return this.#leasesLostAt.length >= lostLeases ? 'lease' : undefined

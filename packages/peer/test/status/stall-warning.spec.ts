@@ -34,7 +34,7 @@ describe('the stall warning', () => {
     const remedy =
       'if the application blocks the loop, set worker: true; otherwise give the process more CPU and memory, or use a slower timing preset'
     assert.deepEqual(texts, [
-      `the event loop stalled for at least 180 ms; a leader that stalls for 230 ms loses its lease, and writes wait for an election; ${remedy}`,
+      `the event loop stalled for at least 180 ms; a leader that stalls for 207 ms loses its lease, and writes wait for an election; ${remedy}`,
       `the event loop stalled for at least 600 ms; a peer that stalls for about 1000 ms loses its session and its locks; ${remedy}`,
     ])
   })
@@ -54,7 +54,7 @@ describe('the stall warning', () => {
 
   it('is silent far from the limits, and about the lease of a peer that cannot lead', () => {
     const { stall, texts } = bench()
-    stall(150, 'leader')
+    stall(135, 'leader')
     stall(499, 'learner')
     assert.deepEqual(texts, [])
   })
@@ -74,7 +74,7 @@ describe('the stall warning', () => {
     const { stall, texts } = bench(lanTiming)
     for (let i = 0; i < 5; i++) {
       stall(2_000, 'voter')
-      stall(340, 'leader')
+      stall(320, 'leader')
       stall(400, 'leader', 30_000)
     }
     assert.deepEqual(texts, [])

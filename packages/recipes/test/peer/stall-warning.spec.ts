@@ -53,7 +53,7 @@ describe('the warning of a simulated peer that stalls', function () {
     await stall(leader, 190)
     assert.equal(leader.peer.term, term)
     assert.equal(warnings.length, 1)
-    const expected = `^${name}: the event loop stalled for at least 1[5-9]\\d ms; .* 230 ms .*worker: true`
+    const expected = `^${name}: the event loop stalled for at least 1[5-9]\\d ms; .* 207 ms .*worker: true`
     assert.match(warnings.join(), new RegExp(expected))
   })
 

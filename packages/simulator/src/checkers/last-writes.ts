@@ -8,6 +8,7 @@ import type { Instant } from '@quorate/kernel'
 import type { Observer } from '../observe/observer.ts'
 import { isLeading, type ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
+import { chronySlew } from '../world/clock.ts'
 import type { Ending, OracleSession } from './oracle.ts'
 
 /** In true time. */
@@ -26,10 +27,10 @@ export class LastWrites implements Observer {
   }
 
   readonly onExitWhileWriting = (run: ProcessRun): void => {
-    const { world, plan } = this.#simulation
+    const { world } = this.#simulation
     const { host, process } = run
     const soonest = (until: Instant = Number.NEGATIVE_INFINITY) =>
-      world.now + (until - process.clock.now()) / (1 + plan.timing.driftBound)
+      world.now + (until - process.clock.now()) / (1 + chronySlew)
     this.#writing.set(run, {
       session: host.cluster.state.session?.id.number,
       sessionUntil: soonest(host.sessionDeadline),

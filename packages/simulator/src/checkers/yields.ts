@@ -4,10 +4,12 @@
  * With a lasting key, it yields only by an operator's choice.
  * R3: only a peer that has started from an old image holds back as one.
  */
+
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Observer } from '../observe/observer.ts'
 import type { ProcessRun } from '../process-run.ts'
 import type { Simulation } from '../simulation.ts'
+import { chronySlew } from '../world/clock.ts'
 
 const youngMs = 600_000
 
@@ -35,11 +37,11 @@ export class Yields implements Observer {
   }
 
   readonly onEnd = (run: ProcessRun): void => {
-    const { world, plan } = this.#simulation
+    const { world } = this.#simulation
     const session = this.#sessions.get(run)
     this.#sessions.delete(run)
     if (session === undefined) return
-    const ms = (world.now - session.at) * (1 - plan.timing.driftBound)
+    const ms = (world.now - session.at) * (1 - chronySlew)
     session.history.ranMs += Math.max(0, ms - intervalMs)
   }
 

@@ -11,6 +11,7 @@ export const requiredMarks: readonly string[] = [
   ...runKinds.map((kind) => `runs-${kind}`),
   ...presetMixes.map((presets) => `presets-${presets}`),
   ...faultKinds.map((kind) => `fault-${kind}`),
+  'slew',
   'all-disks-slow',
   'runs-on-shared-cores',
   'app-add',

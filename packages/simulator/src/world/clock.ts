@@ -2,13 +2,16 @@
  * A peer's two clocks. The monotonic clock starts at any value, runs slightly fast or slow, and
  * sometimes changes its rate within the drift bound. It stops while the machine is suspended.
  * Timers fire on time or slightly late, never early. The wall clock shows true time plus an offset,
- * which changes when the clock is set.
+ * which changes when the clock is set. A time service slews both clocks alike.
  */
 import type { Clock, Instant } from '@quorate/kernel'
 import type { World } from './world.ts'
 
 /** A timer of a real event loop fires up to this much late, even when nothing is wrong. */
 const latenessMs = 1.2
+
+/** The speed at which chrony corrects a large offset by default. */
+export const chronySlew = 1 / 12
 
 interface Timer {
   readonly at: Instant
@@ -37,6 +40,8 @@ export class SimulatedClock implements Clock {
   #rate: number
   #isFrozen = false
   #wallOffset: number
+  /** How much faster than true time the wall clock runs, while the monotonic clock does. */
+  #slew = 0
   #floor: Instant
 
   constructor(options: ClockOptions) {
@@ -53,14 +58,13 @@ export class SimulatedClock implements Clock {
   }
 
   now(): Instant {
-    const passed = this.#isFrozen ? 0 : this.#options.world.now - this.#since
-    const shown = this.#base + passed * this.#rate
+    const shown = this.#base + this.#passedMs * this.#rate
     // Rounding must not let a timer read a time just before its own deadline.
     return Math.max(shown, this.#floor)
   }
 
   wall(): number {
-    return this.#options.world.now + this.#wallOffset
+    return this.#options.world.now + this.#wallOffset + this.#passedMs * this.#slew
   }
 
   /** When, in true time, this clock will show `instant` if its rate stays as it is. */
@@ -82,11 +86,18 @@ export class SimulatedClock implements Clock {
     this.#options.soon(callback)
   }
 
-  /** Changes the clock's rate and reschedules its timers. */
+  /** Changes the monotonic clock's rate and reschedules its timers. It ends a slew. */
   setRate(rate: number): void {
     this.#rebase()
     this.#rate = rate
+    this.#slew = 0
     this.#reschedule()
+  }
+
+  /** Lets both clocks run at `1 + share` of true speed, as chrony does to correct an offset. */
+  slew(share: number): void {
+    this.setRate(1 + share)
+    this.#slew = share
   }
 
   /** Stops the monotonic clock, as suspending the machine does. */
@@ -113,7 +124,12 @@ export class SimulatedClock implements Clock {
     this.#timers.clear()
   }
 
+  get #passedMs(): number {
+    return this.#isFrozen ? 0 : this.#options.world.now - this.#since
+  }
+
   #rebase(): void {
+    this.#wallOffset += this.#passedMs * this.#slew
     this.#base = this.now()
     this.#since = this.#options.world.now
   }

@@ -1,6 +1,7 @@
 /** Checks for slow disks and stalled event loops. The limits leave room for a busy machine. */
-import { leaseMsAt } from '@quorate/cluster'
+
 import type { Timing } from '@quorate/kernel'
+import { leaseMsAt } from '@quorate/kernel'
 import { blockRemedy, describeBlock } from '@quorate/peer/internal'
 import { counted } from '../../terminal/text.ts'
 import type { Examination, Examined } from '../examination.ts'

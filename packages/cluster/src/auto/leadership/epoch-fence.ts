@@ -63,7 +63,7 @@ export class EpochFence {
   confirm(until: Instant): void {
     const { listing, hasDisks } = this.#replica
     // Voters with disks do not count on readings, so the lag that an empty replica waits is to spare.
-    const spareMs = hasDisks() ? listing.lagMs : 0
+    const spareMs = hasDisks() ? listing.minLagMs : 0
     const validUntil = listing.isExact ? Number.POSITIVE_INFINITY : until + spareMs
     this.#validUntil = Math.max(this.#validUntil, validUntil)
   }
@@ -118,7 +118,7 @@ export class EpochFence {
   /** Gives such a leader the time to read this cluster's addresses, and to poll them. */
   #awaitsDropped({ startedAt }: Raise, now: Instant): boolean {
     const { listing, sightings, hasDisks } = this.#replica
-    const { isExact, lagMs } = listing
+    const { isExact, maxLagMs: lagMs } = listing
     const hasGap = clause.raising({ now, validUntil: this.#validUntil })
     const endsAt = startedAt + lagMs + sightings.maxTimeoutMs / 2
     if (!clause.waitForDropped({ hasDisks: hasDisks(), isExact, hasGap, now, endsAt })) return false

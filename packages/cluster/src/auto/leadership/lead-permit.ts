@@ -76,7 +76,7 @@ export class LeadPermit {
 
   /** Called when this process has not run for `stalledMs`. Its clock missed `lostMs` of that. */
   onStalled(stalledMs: number, lostMs: number): void {
-    const { lagMs, permitMs } = this.#replica.listing
+    const { minLagMs: lagMs, permitMs } = this.#replica.listing
     this.#until -= lostMs
     this.#anchoredAt -= lostMs
     this.#hasStalled ||= clause.doubtAfterSuspension({ stalledMs, lagMs, permitMs })
@@ -95,7 +95,7 @@ export class LeadPermit {
 
   #renewByListing(now: Instant): void {
     const { listing, rivals } = this.#replica
-    const { hasSelf, readAt, lagMs, permitMs } = listing
+    const { hasSelf, readAt, minLagMs: lagMs, permitMs } = listing
     assert(this.#anchoredAt <= readAt, 'an anchor rests on no later reading than the latest')
     const isListEmpty = listing.addresses.size === 0
     const sinceAnchoredMs = readAt - this.#anchoredAt
@@ -251,7 +251,7 @@ export class LeadPermit {
     const gapMs = clause.waitForGap({ permitUntil, unopposedSince })
       ? unopposedSince - permitUntil
       : 0
-    return Math.min(listing.lagMs, gapMs) + sightings.maxTimeoutMs
+    return Math.min(listing.maxLagMs, gapMs) + sightings.maxTimeoutMs
   }
 
   #anchor(): void {

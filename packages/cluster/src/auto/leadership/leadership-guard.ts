@@ -5,7 +5,14 @@
  */
 
 import type { ElectionEffect } from '@quorate/election'
-import { type Address, earliest, type Instant, never, type PeerId } from '@quorate/kernel'
+import {
+  type Address,
+  earliest,
+  type Instant,
+  never,
+  type PeerId,
+  safeShareMs,
+} from '@quorate/kernel'
 import type { ReplicaStatus } from '../../wire/replica-status.ts'
 import { decodeTags } from '../../wire/tags.ts'
 import * as clause from '../clauses/index.ts'
@@ -98,9 +105,14 @@ export class LeadershipGuard {
     return isReplica ? Number.POSITIVE_INFINITY : this.#ownTimeoutMs
   }
 
-  /** A short rest is not granted, because it would make a holder send keep-alives ever faster. */
+  /**
+   * The timeout whose safe share is the rest of the permit. That rest already allows for the slowest
+   * clock, so the holder may count all of it. A short rest is not granted, because it would make a
+   * holder send keep-alives ever faster.
+   */
   #grantOf(leftMs: number): number {
-    return leftMs < this.#replica.listing.intervalMs ? 0 : leftMs
+    const { listing, parts } = this.#replica
+    return leftMs < listing.intervalMs ? 0 : leftMs / safeShareMs(1, parts.timing.driftBound)
   }
 
   status(now: Instant): Pick<ReplicaStatus, 'permitMs' | 'isAnchor' | 'epochValidMs'> {

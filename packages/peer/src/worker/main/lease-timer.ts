@@ -9,8 +9,6 @@ export interface LeaseTimerOptions {
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
   /** Returns the deadline, or undefined if nothing is held. The deadline moves without notice. */
   readonly until: () => Instant | undefined
-  /** How long after the deadline the worker may still report a renewal or an end. */
-  readonly graceMs: number
   /** Called when the deadline has passed without a renewal. */
   readonly passed: () => void
 }
@@ -27,10 +25,10 @@ export class LeaseTimer {
   /** Schedules a check at the deadline, if something is held. */
   watch(): void {
     if (this.#cancel !== undefined || this.#isStopped) return
-    const { clock, until, graceMs } = this.#options
+    const { clock, until } = this.#options
     const end = until()
     if (end === undefined || end <= clock.now() || end === Number.POSITIVE_INFINITY) return
-    this.#cancel = clock.setTimer(end + graceMs, () => this.#check())
+    this.#cancel = clock.setTimer(end, () => this.#check())
   }
 
   stop(): void {

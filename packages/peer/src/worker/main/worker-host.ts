@@ -16,7 +16,6 @@ import {
   type Address,
   type Clock,
   type Instant,
-  longestLeaseMs,
   type PeerId,
   type Secrets,
   safetyPeriodOf,
@@ -323,17 +322,11 @@ class WorkerHost implements PeerHost {
     const ofLease = {
       clock: this.clock,
       until: () => this.leaseUntil,
-      // The worker may still renew the lease until then, and no other peer can have been elected.
-      get graceMs() {
-        const { electionTimeoutMs, leaseMs, driftBound } = receiver.cluster.settings.timing
-        return longestLeaseMs(electionTimeoutMs, driftBound) - leaseMs
-      },
       passed: () => receiver.endLeadership(),
     }
     const ofSession = {
       clock: this.clock,
       until: () => this.sessionUntil(receiver.reported.session?.id.number ?? 0),
-      graceMs: 0,
       passed: () => receiver.endSession(),
     }
     return [new LeaseTimer(ofLease), new LeaseTimer(ofSession)]

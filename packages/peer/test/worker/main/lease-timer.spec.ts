@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { LeaseTimer } from '../../../src/worker/main/lease-timer.ts'
 
-/** Held until a deadline that the test moves. The grace period is 5 ms. */
+/** Held until a deadline that the test moves. */
 class Example {
   now = 0
   until: number | undefined = 100
@@ -17,7 +17,6 @@ class Example {
       },
     },
     until: () => this.until,
-    graceMs: 5,
     passed: () => this.passedAt.push(this.now),
   })
 
@@ -32,14 +31,14 @@ class Example {
 }
 
 describe('the lease timer', () => {
-  it('fires once, shortly after the deadline, if there is no renewal', () => {
+  it('fires once, at the deadline, if there is no renewal', () => {
     const example = new Example()
     example.limit.watch()
     example.limit.watch()
     example.pass(300)
     example.limit.watch()
     example.pass(300)
-    assert.deepEqual(example.passedAt, [105])
+    assert.deepEqual(example.passedAt, [100])
   })
 
   it('follows a deadline that moves without notice', () => {
@@ -51,7 +50,7 @@ describe('the lease timer', () => {
     assert.deepEqual(example.passedAt, [])
     example.until = 300
     example.pass(200)
-    assert.deepEqual(example.passedAt, [305])
+    assert.deepEqual(example.passedAt, [300])
   })
 
   it('also fires if the lease is no longer held', () => {
@@ -59,7 +58,7 @@ describe('the lease timer', () => {
     example.limit.watch()
     example.until = undefined
     example.pass(300)
-    assert.deepEqual(example.passedAt, [105])
+    assert.deepEqual(example.passedAt, [100])
   })
 
   it('does not fire for an unlimited lease, or after stop', () => {

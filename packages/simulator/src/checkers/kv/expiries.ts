@@ -4,11 +4,13 @@
  * one leader has led for that long. Other checkers compare expiries with the log; this one uses
  * true time, which no peer can read.
  */
+
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 import type { History } from '../../workload/history.ts'
+import { chronySlew } from '../../world/clock.ts'
 import type { Oracle, OracleKey } from '../oracle.ts'
 
 /** Extra time that the last leader may take to expire a key after all faults have ended. */
@@ -32,12 +34,12 @@ export class Expiries implements Observer {
    * time cannot have been appended before it was submitted.
    */
   onExpired({ path, timedBy, ttlMs = 0 }: OracleKey): void {
-    const { world, plan } = this.#simulation
+    const { world } = this.#simulation
     this.#simulation.count('key-expired')
     const write = this.#history.writeOf(timedBy.value)
     if (write === undefined) return
     const livedMs = world.now - write.calledAt
-    if (livedMs >= ttlMs / (1 + plan.timing.driftBound)) return
+    if (livedMs >= ttlMs / (1 + chronySlew)) return
     const text = `${path} expired ${livedMs.toFixed(1)} ms after write ${write.number} was submitted`
     this.#simulation.report('S6', `${text}, its time to live is ${ttlMs} ms`)
   }
@@ -49,13 +51,13 @@ export class Expiries implements Observer {
   }
 
   readonly onVerdict = (): void => {
-    const { world, plan } = this.#simulation
+    const { world } = this.#simulation
     const oracle = this.#oracle()
     for (const { path, ttlMs, timedBy } of oracle.keys.values()) {
       if (ttlMs === undefined) continue
       const changedAt = oracle.at(timedBy.revision)?.committedAt ?? 0
       const passedMs = world.now - Math.max(changedAt, this.#ledSince)
-      if (passedMs <= ttlMs / (1 - plan.timing.driftBound) + graceMs) continue
+      if (passedMs <= ttlMs / (1 - chronySlew) + graceMs) continue
       const text = `${path} still exists ${passedMs.toFixed(1)} ms after it was last set, or after the last election`
       this.#simulation.report('S6', `${text}, its time to live is ${ttlMs} ms`)
     }

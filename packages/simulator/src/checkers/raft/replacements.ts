@@ -2,9 +2,11 @@
  * V5: an operator who replaces one machine at a time, and waits for each `ready()`, keeps the majority.
  * After a scale-down, only the voters that the list has dropped lose their votes.
  */
+
 import { majority, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Simulation } from '../../simulation.ts'
+import { chronySlew } from '../../world/clock.ts'
 
 /** How long `ready()` may take with a small store, unless three safety periods are longer. */
 const readyMs = 15_000
@@ -76,7 +78,7 @@ export class Replacements {
     const { periodMs } = this
     const lacks = (kept: readonly PeerId[]) => kept.some((id) => !this.voters.includes(id))
     // The leader measures this time, and its clock may be fast.
-    const keptMs = (6 * periodMs) / (1 + simulation.plan.timing.driftBound)
+    const keptMs = (6 * periodMs) / (1 + chronySlew)
     if (simulation.until(() => lacks(off), keptMs))
       simulation.report('V5', 'a voter has lost its vote within six safety periods')
     // Membership must notice the deaths, and a slow reading must show the removal.

@@ -4,10 +4,12 @@
  * Z4: the client gives up first. It does so two thirds of the timeout after the gateway last wrote to
  * it. All times are true times, and no client closes its session.
  */
+
 import type { ClusterNotice } from '@quorate/cluster'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
+import { chronySlew } from '../../world/clock.ts'
 
 interface Known {
   timeoutMs: number
@@ -62,7 +64,7 @@ export class LeaseEnds implements Observer {
     const { timeoutMs, renewedAt, writtenAt, endedAt } = known
     const ended = (since: number) =>
       `lease ${lease} of ${timeoutMs} ms ended ${(endedAt - since).toFixed(0)} ms after`
-    if (endedAt < renewedAt + timeoutMs / (1 + this.#simulation.plan.timing.driftBound)) {
+    if (endedAt < renewedAt + timeoutMs / (1 + chronySlew)) {
       this.#simulation.report('Z3', `${ended(renewedAt)} a renewal`)
     }
     if (endedAt < writtenAt + (2 * timeoutMs) / 3) {

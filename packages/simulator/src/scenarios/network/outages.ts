@@ -63,7 +63,7 @@ export const longOutages: readonly Scenario[] = Object.entries(presets).flatMap(
     run: (begin: Begin) => {
       const { script } = grow(begin, size, 5, { timing, linkBreakMs })
       script.run(script.world.between(1, 1.2) * timing.sessionTimeoutMs)
-      checkSessionsOutlast(script, () => cutAll(script, 0.7 * timing.sessionTimeoutMs))
+      checkSessionsOutlast(script, () => cutAll(script, 0.58 * timing.sessionTimeoutMs))
     },
   })),
 )

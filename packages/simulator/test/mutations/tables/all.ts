@@ -26,6 +26,7 @@ import { addressMutations } from './address-changes.ts'
 import { autoMutations } from './auto.ts'
 import { bootstrapMutations } from './bootstrap.ts'
 import { callerCommitMutations } from './caller-commits.ts'
+import { clockMutations } from './clocks.ts'
 import { copyMutations } from './copies.ts'
 import { evidenceMutations } from './crash-evidence.ts'
 import { deadMajorityMutations } from './dead-majority.ts'
@@ -121,8 +122,8 @@ const invariantMutations: readonly Mutation[] = [
     edits: [
       {
         file: leadership,
-        find: 'long?.leaseMs ?? this.#leaseMs',
-        replace: 'long?.leaseMs ?? 3 * this.#leaseMs',
+        find: 'long?.leaseMs ?? usualMs',
+        replace: 'long?.leaseMs ?? 3 * usualMs',
       },
     ],
     scenario: lateAcknowledgements,
@@ -469,6 +470,7 @@ export const mutations: readonly Mutation[] = [
   ...newsMutations,
   ...messageMutations,
   ...evidenceMutations,
+  ...clockMutations,
   ...identityMutations,
   ...historyMutations,
   ...rejoinMutations,

@@ -42,8 +42,8 @@ export const deadMajorityMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'election/src/leader/leader-lease.ts',
-        find: 'long?.leaseMs ?? this.#leaseMs',
-        replace: 'long?.leaseMs ?? 3 * this.#leaseMs',
+        find: 'long?.leaseMs ?? usualMs',
+        replace: 'long?.leaseMs ?? 3 * usualMs',
       },
     ],
     scenario: leaderStallsBeyondLease,
