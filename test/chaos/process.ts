@@ -53,9 +53,7 @@ export async function runProcess<Reported>(
     bootstrap: { expect },
     storage: { directory },
     acceptRisks: ['temporary-storage'],
-    ...(listen === undefined
-      ? {}
-      : { listen, crashEvidence: { trustedSubnets: [`${listen.host}/24`] } }),
+    ...(listen === undefined ? {} : { listen }),
     ...(secret === undefined ? {} : { secret }),
     ...(seeds === undefined ? {} : { discovery: { lan: false, seeds } }),
   })

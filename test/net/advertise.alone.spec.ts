@@ -96,7 +96,7 @@ interface Setting {
 }
 
 async function found({ behind, beside, priority }: Setting) {
-  const hosts = new Hosts(beside + 1, { isTrusted: true })
+  const hosts = new Hosts(beside + 1)
   const gateway = new Gateway(hosts.lan, beside + 1)
   const expect = behind + beside
   const inner = Array.from({ length: behind }, (_, i) =>

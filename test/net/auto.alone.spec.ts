@@ -101,9 +101,14 @@ describe("bootstrap 'auto' under an orchestrator", function () {
     assertKept()
   })
 
-  it('listed hosts without a process do not hold up a start, although Linux delays their refusals', async () => {
-    await replicas.kill(startAll(2))
-    start()
+  it('listed hosts without a process hold up a start until they are delisted, because a firewall refuses too', async () => {
+    const gone = startAll(2)
+    await replicas.kill(gone)
+    const last = start()
+    // Nothing may happen here, so there is no condition to wait for.
+    await delay(healsMs)
+    assert.equal(last.lastWrite, undefined)
+    delist(gone)
     await settled()
     replicas.assertOneHolder()
   })

@@ -8,6 +8,7 @@ import {
   cutDeathMs,
   deathKnown,
   Hosts,
+  inspected,
   joinedMs,
   leaderKnown,
   leaderLost,
@@ -26,16 +27,21 @@ describe('hosts that crash', function () {
 
   afterEach(async () => await hosts?.remove())
 
-  it('kill -9 of the leader: all detect it, over TCP before a suspicion could end, and writes continue', async () => {
-    hosts = await Hosts.found(5, { isTrusted: true })
+  it('kill -9 of the leader: over TCP its lifelines show it by default, and writes continue', async () => {
+    hosts = await Hosts.found(5)
     const { leader, term, others } = await leaderAmong(hosts.peers)
+    const isWatched = async () => (await inspected(leader)).lifelines?.watchedBy.length === 4
+    if (transport === 'tcp') await until('the other voters watch it', isWatched, longMs)
     const since = monotonicMs()
     leader.signal('SIGKILL')
     await takesOver(hosts, { leader, term, others, since })
     const known = await deathKnown(leader, others, since)
     report('known dead', known, silentDeathMs)
-    const isProven = (known.at(-1) ?? Infinity) < minSuspicionMs
-    assert.equal(isProven, transport === 'tcp', 'over TCP by the evidence of its kernel')
+    for (const peer of others) {
+      const { marks } = await inspected(peer)
+      assert.equal(marks['lifeline-evidence'], transport === 'tcp' ? 1 : undefined)
+      assert.equal(marks['crash-evidence'], undefined, "another machine's refusal proves nothing")
+    }
     noneDead(others, since)
   })
 
@@ -57,7 +63,7 @@ describe('hosts that crash', function () {
   })
 
   it('a peer restarted on the same address is a new member, and the old one does not stay alive', async () => {
-    hosts = await Hosts.found(5, { isTrusted: true })
+    hosts = await Hosts.found(5)
     const victim = (await leaderAmong(hosts.peers)).others[0] as PeerProcess
     const others = hosts.peers.filter((peer) => peer !== victim)
     await victim.ask('state.create', '/held', bytes('x'), { ephemeral: true })

@@ -54,8 +54,6 @@ export const healedMs = 20_000
 export const joinedMs = 5_000
 
 interface HostsOptions extends LanOptions {
-  /** Whether the peers list the LAN in `trustedSubnets`. @default false */
-  readonly isTrusted?: boolean
   readonly hasLifelines?: boolean
 }
 
@@ -64,14 +62,12 @@ export class Hosts {
   readonly peers: PeerProcess[] = []
   readonly #cluster = uniqueCluster('hosts')
   readonly #isOneNetwork: boolean
-  readonly #isTrusted: boolean
   readonly #hasLifelines: boolean
   #written = 0
 
   constructor(size: number, options: HostsOptions = {}) {
     this.lan = new Lan(size, options)
     this.#isOneNetwork = options.isOneNetwork ?? true
-    this.#isTrusted = options.isTrusted ?? false
     this.#hasLifelines = options.hasLifelines ?? false
   }
 
@@ -168,9 +164,6 @@ export class Hosts {
     return {
       cluster: this.#cluster,
       secret,
-      ...(this.#isTrusted && {
-        crashEvidence: { trustedSubnets: [`${this.lan.addressOf(0)}/24`] },
-      }),
       ...(this.#hasLifelines && { crashEvidence: 'lifelines' }),
       ...(expect === undefined ? {} : { bootstrap: { expect } }),
       ...options,

@@ -208,17 +208,6 @@ onTcpAlone('lifelines between hosts', 'lifelines need TCP', function () {
     assert.equal(output.trim(), 'accepted accepted reset reset')
   })
 
-  it("let 'auto' trust a refusal of this machine, but none of the attached subnet", () => {
-    const fixture = new URL('fixtures/probing-replica.ts', import.meta.url).pathname
-    const [command, ...words] = lan.enter(direct)
-    const refusals = (option: string, host: number) => {
-      const args = [fixture, lan.addressOf(direct), `${lan.addressOf(host)}:7999`, '1']
-      return Number(execFileSync(command, [...words, 'env', option, process.execPath, ...args]))
-    }
-    const [plain, own] = [refusals('LIFELINES=off', 1), refusals('LIFELINES=on', direct)]
-    assert.deepEqual([plain, own, refusals('LIFELINES=on', 1)], [1, 1, 0])
-  })
-
   it('replace a killed leader, and free its lock', async () => {
     const { leader, others } = await leaderAmong(voters)
     await watched(leader)

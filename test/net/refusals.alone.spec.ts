@@ -1,8 +1,4 @@
-/**
- * A firewall refuses connections to a running peer, which looks like a crash. A refusal from
- * outside `trustedSubnets` is never taken for a crash. Within them, the affected peer believes it
- * until it is refuted, and no other peer accepts its report (docs/reference/guarantees.md).
- */
+/** A firewall refuses connections to a running peer, which looks like a crash. No peer takes it for one. */
 import assert from 'node:assert/strict'
 import { onTcpAlone } from '@quorate/test-support/each-transport'
 import { monotonicMs } from '@quorate/test-support/monotonic'
@@ -14,6 +10,7 @@ import {
   healedMs,
   inspected,
   leaderKnown,
+  leaderLost,
   longMs,
   noneDead,
   replacedMs,
@@ -26,33 +23,49 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
 
   afterEach(async () => await hosts?.remove())
 
-  it('from one host to the leader: the others see no crash, and the leader stays', async () => {
-    hosts = await Hosts.found(5, { isTrusted: true })
+  it('from one host to the leader: no peer sees a crash, and the leader stays', async () => {
+    hosts = await Hosts.found(5)
     const { leader, term, others } = await leaderAmong(hosts.peers)
-    await deceiveAndHeal(hosts, byRank(others).at(-1) as PeerProcess, leader)
+    const [rejected] = others as [PeerProcess]
+    const since = monotonicMs()
+    hosts.lan.reject([hosts.numberOf(rejected)], hosts.numberOf(leader))
+    await until('its link is reset', () => hasChecked(rejected), longMs)
+    // That peer asks for a relay.
+    for (const peer of hosts.peers) await hosts.write(peer, hosts.peers)
+
+    const healed = monotonicMs()
+    hosts.lan.accept(hosts.numberOf(leader))
+    await hosts.together()
+    report('healed: one view, one leader, equal replicas', [monotonicMs() - healed], healedMs)
+    for (const peer of hosts.peers) assert.equal(await evidence(peer), 0, `${peer.name} saw none`)
+    noneDead(hosts.peers, since)
     const after = await leaderAmong(hosts.peers)
-    assert.deepEqual(
-      [after.leader.name, after.term],
-      [leader.name, term],
-      'the leader and term are unchanged',
+    assert.deepEqual([after.leader.name, after.term], [leader.name, term])
+  })
+
+  it('between the peers of one machine: only the one that is killed counts as crashed', async () => {
+    const one = new Hosts(1)
+    hosts = one
+    await one.gather([7_400, 7_401, 7_402].map((port) => one.start(1, 3, port)))
+    const since = monotonicMs()
+    one.lan.reject([1], 1)
+    await until(
+      'a link is reset',
+      async () => (await Promise.all(one.peers.map(hasChecked))).includes(true),
+      longMs,
     )
+    await leaderLost(one.peers, since)
+    one.lan.accept(1)
+    await one.together()
+    for (const peer of one.peers) assert.equal(await evidence(peer), 0, `${peer.name} saw none`)
+
+    const { leader, others } = await leaderAmong(one.peers)
+    await leader.kill()
+    for (const peer of others)
+      await until('the system confirms it', async () => (await evidence(peer)) > 0, longMs)
   })
 
-  it('from the follower that ranks first to the leader: it loses its campaign, and costs one election', async () => {
-    hosts = await Hosts.found(5, { isTrusted: true })
-    const { leader, term, others } = await leaderAmong(hosts.peers)
-    const deceived = byRank(others)[0] as PeerProcess
-    await deceiveAndHeal(hosts, deceived, leader)
-    // It skips the pre-vote and raises its term. The leader learns that term through the relay.
-    const after = await leaderAmong(hosts.peers)
-    assert.ok(after.term > term + 1, 'its campaign elected no leader')
-    // A ballot that takes over 60 ms is repeated in a new term, so count only terms with a leader.
-    const events = hosts.peers.flatMap((peer) => peer.events)
-    const terms = events.map(({ payload }) => payload.leader?.term ?? 0).filter((one) => one > term)
-    assert.deepEqual([...new Set(terms)], [after.term], 'one election when that peer returns')
-  })
-
-  it('by default, only a peer on the same machine gives evidence, and not one whose address that machine gets', async () => {
+  it('only a peer on the same machine gives evidence, and not one whose address that machine gets', async () => {
     hosts = await Hosts.found(3)
     const { lan } = hosts
     const { leader, others } = await leaderAmong(hosts.peers)
@@ -63,8 +76,7 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
     const via = lan.addressOf(hosts.numberOf(third))
     ip('-n', lan.namespaceOf(hosts.numberOf(second)), 'route', 'add', address, 'via', via)
     for (const peer of others) {
-      const hasChecked = async () => ((await inspected(peer)).network.verifications ?? 0) > 0
-      await until('its link is reset', hasChecked, longMs)
+      await until('its link is reset', () => hasChecked(peer), longMs)
       assert.equal(await evidence(peer), 0, `${peer.name} saw no crash`)
     }
 
@@ -102,27 +114,8 @@ onTcpAlone('hosts and a firewall that rejects', 'over QUIC nothing proves a cras
   })
 })
 
-/** Highest rank first. With equal logs and priorities, the greater id ranks higher. */
-function byRank(peers: readonly PeerProcess[]): PeerProcess[] {
-  return peers.toSorted((a, b) => (a.id > b.id ? -1 : 1))
-}
-
-/** Gives one peer false evidence. Asserts that all peers still write, and no other believes it. */
-async function deceiveAndHeal(hosts: Hosts, deceived: PeerProcess, leader: PeerProcess) {
-  const rest = hosts.peers.filter((peer) => peer !== deceived)
-  const since = monotonicMs()
-  hosts.lan.reject([hosts.numberOf(deceived)], hosts.numberOf(leader))
-  await until('that host sees crash evidence', async () => (await evidence(deceived)) > 0, longMs)
-  for (const peer of rest) await hosts.write(peer, rest)
-  // That peer learns that the leader is alive, and asks for a relay.
-  await hosts.write(deceived, hosts.peers)
-
-  const healed = monotonicMs()
-  hosts.lan.accept(hosts.numberOf(leader))
-  await hosts.together()
-  report('healed: one view, one leader, equal replicas', [monotonicMs() - healed], healedMs)
-  for (const peer of rest) assert.equal(await evidence(peer), 0, `${peer.name} saw no crash`)
-  noneDead(rest, since)
+async function hasChecked(peer: PeerProcess): Promise<boolean> {
+  return ((await inspected(peer)).network.verifications ?? 0) > 0
 }
 
 /** How often this peer saw evidence of a crash. */

@@ -41,11 +41,11 @@ onTcpAlone("the evidence of bootstrap 'auto'", 'over QUIC no refusal counts', fu
     return [...lan.enter(host), 'unshare', '--mount', 'sh', '-ec', `${script}; exec "$@"`, 'sh']
   }
 
-  /** Probes host 2, where nothing listens, from host 1. Returns the number of refusals. */
-  async function refusals(probes: number, ...trustedSubnets: string[]): Promise<number> {
+  /** Whether a replica at port 7400 of host 1 takes this address for that of no running peer. */
+  async function isRefused(host: number, port: number): Promise<boolean> {
     const [command = '', ...args] = [...lan.enter(1), process.execPath, probingReplica]
-    const task = [lan.addressOf(1), `${lan.addressOf(2)}:7400`, `${probes}`, ...trustedSubnets]
-    return Number.parseInt((await promisify(execFile)(command, [...args, ...task])).stdout, 10)
+    const task = [lan.addressOf(1), `${lan.addressOf(host)}:${port}`]
+    return JSON.parse((await promisify(execFile)(command, [...args, ...task])).stdout)
   }
 
   it("replicas start one cluster although each hosts file has Debian's line for the machine", async () => {
@@ -113,22 +113,15 @@ onTcpAlone("the evidence of bootstrap 'auto'", 'over QUIC no refusal counts', fu
     replicas.assertOneHolder()
   })
 
-  it('a reset connection is no refusal while datagrams are dropped', async () => {
+  it('a refusal counts on this machine, but not in the attached subnet', async () => {
     lan = new Lan(2)
-    lan.blockDatagrams([1], [2])
-    assert.equal(await refusals(1), 0)
+    assert.deepEqual([await isRefused(1, 7_999), await isRefused(2, 7_999)], [true, false])
   })
 
-  it('a refusal from another subnet counts only if that subnet is trusted', async () => {
-    lan = new Lan(2, { isOneNetwork: false })
-    assert.equal(await refusals(3), 0)
-    assert.ok((await refusals(3, '10.77.0.0/24')) > 0)
-  })
-
-  it('most probes see the refusal, although polls use up the rate that Linux allows', async () => {
-    lan = new Lan(2)
-    const count = await refusals(8)
-    assert.ok(count > 4, `${count} of 8 probes were refused`)
+  it("a firewall's refusal for a running peer of this machine does not count", async () => {
+    lan = new Lan(1)
+    lan.reject([1], 1)
+    assert.equal(await isRefused(1, 7_400), false)
   })
 
   it('replicas see each other without /proc/net and without a shared directory', async () => {

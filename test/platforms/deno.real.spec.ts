@@ -24,7 +24,7 @@ describe('on Deno', function () {
   })
 
   // Deno does not connect a UDP socket in the kernel, so the crash probe sees no refusal of UDP.
-  itMovesALock(platform, 'by timeout')
+  itMovesALock(platform, 'by crash evidence')
   itRestartsFromDisk(platform)
   itUsesAWorker(platform)
   itJoinsNode(platform)

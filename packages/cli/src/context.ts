@@ -138,8 +138,10 @@ export class CommandContext {
     requireSecretBeyondLoopback(options)
     const logger = { ...log, warn }
     const reason = () => new Failure(exitCodes.unavailable, `timed out ${waiting}`)
+    // Lifelines would free the lock of a killed `quorate lock` while its program still runs.
+    const own = { voter: false, crashEvidence: 'off', metadata: commandMetadata, logger } as const
     const peer = await withDeadline({ ms: flags.timeout, signal: this.signal, reason }, (signal) =>
-      this.start({ ...options, voter: false, metadata: commandMetadata, logger }, signal),
+      this.start({ ...options, ...own }, signal),
     )
     this.#observer = peer
     if (defersLog) internalsOf(peer)?.observer.deferLog(true)

@@ -12,18 +12,16 @@ describe('the value of --timing', () => {
 })
 
 describe('the value of --crash-evidence', () => {
-  it('is lifelines, auto, off, or a list of trusted subnets', () => {
+  it('is lifelines, auto or off', () => {
     assert.equal(parseCrashEvidence('lifelines'), 'lifelines')
     assert.equal(parseCrashEvidence('auto'), 'auto')
     assert.equal(parseCrashEvidence(' off '), 'off')
-    assert.deepEqual(parseCrashEvidence('10.0.0.0/8, fd00::/8'), {
-      trustedSubnets: ['10.0.0.0/8', 'fd00::/8'],
-    })
+    assert.throws(() => parseCrashEvidence('10.0.0.0/8'), /the default needs no trusted subnets/)
   })
 
   it('is refused if it is anything else', () => {
     for (const wrong of ['', 'on', 'off,10.0.0.0/8']) {
-      assert.throws(() => parseCrashEvidence(wrong), /Use lifelines, auto, off, or subnets/)
+      assert.throws(() => parseCrashEvidence(wrong), /Use lifelines, auto or off/)
     }
   })
 })

@@ -48,6 +48,13 @@ describe('doctor after a machine has died', () => {
     assert.deepEqual(findingsOf(withLearner, 3), ['tolerance p2', 'lifelines p3'])
   })
 
+  it('reports lifelines only if a peer asks for them', () => {
+    const report = { release: '1', paths: [], areLifelinesOptional: true }
+    const byDefault = { lifelines: 'translated', report }
+    assert.deepEqual(findingsOf([byDefault, byDefault, 'off']), [])
+    assert.deepEqual(findingsOf([byDefault, 'working', 'working']), ['lifelines p0'])
+  })
+
   it('still reports the other faults of lifelines', () => {
     for (const state of ['translated', 'no-reset', 'off', 'busy'])
       assert.deepEqual(findingsOf(['unreachable', state, 'dead']), ['tolerance p2', 'lifelines p1'])

@@ -9,7 +9,7 @@ import type { RuntimePorts } from './runtime-ports.ts'
 import { mayRejoin, SocketPorts } from './socket-ports.ts'
 import { bind } from './sockets.ts'
 import { isDamage } from './storage/storage-error.ts'
-import { takeOver, takeoverMs } from './takeover.ts'
+import { minBindWaitMs, takeOver, takeoverMs } from './takeover.ts'
 
 /** Does the work of `openPorts`, with options that it has checked. */
 export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePorts> {
@@ -35,7 +35,8 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
   if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
   let ports: SocketPorts | undefined
   try {
-    const bound = await takeOver(() => bind(setup, options.listen.host, disk?.privateKey), waitMs)
+    const bindOwn = () => bind(setup, options.listen.host, disk?.privateKey)
+    const bound = await takeOver(bindOwn, Math.max(waitMs, minBindWaitMs))
     const isListedOnHost = list?.kind === 'host'
     ports = new SocketPorts({ ...setup, disk, openDisk, isListedOnHost }, bound)
     ports.damage = damage

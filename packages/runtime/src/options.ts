@@ -14,7 +14,6 @@ import type { MainThreadLines } from './lifelines/lifeline-port.ts'
 import { canonicalIp, isLoopback, isPlainIp, loopbackHost } from './net/addresses.ts'
 import { lanInterfaces } from './net/interfaces-option.ts'
 import { listedAddress, listedRule } from './net/routable.ts'
-import { parseSubnet, subnetRule } from './net/subnets.ts'
 import { mapEntries } from './typed-list.ts'
 
 /** Returns the `host:port` of every replica. An IP address alone gets this peer's port. */
@@ -48,13 +47,10 @@ export interface PortsOptions {
   readonly transport?: TransportName
   /** Set to false to ignore the transport's evidence of crashes. @default true */
   readonly crashEvidence?: boolean
-  /**
-   * Subnets, in CIDR notation, in which a refused connection is evidence of a crash. They add to
-   * loopback and to the subnets of this machine's interfaces. @default []
-   */
-  readonly trustedSubnets?: readonly string[] | undefined
-  /** @internal Whether this peer uses lifelines. It then trusts no refusal from another machine. */
+  /** @internal */
   readonly hasLifelines?: boolean | undefined
+  /** @internal */
+  readonly areLifelinesOptional?: boolean | undefined
   /** @internal */
   readonly mainThreadLines?: MainThreadLines
   /** The secret that authenticates peers. It may be omitted only on loopback. */
@@ -176,7 +172,6 @@ export function resolveOptions(options: PortsOptions): PortsOptions {
     ...options,
     listen: { host, port },
     advertise,
-    trustedSubnets: mapEntries(options.trustedSubnets ?? [], resolveSubnet),
     discovery: { ...discovery, seeds },
   }
 }
@@ -197,12 +192,6 @@ function resolveOnLan({ advertise, ...options }: PortsOptions): PortsOptions {
   const listed = mapEntries(lanInterfaces(options.discovery.lan), (entry) => entry)
   const onLan = { interfaces: fixed === undefined ? listed : [fixed.host] }
   return resolveOptions({ ...options, onLan, listen: { host: '0.0.0.0', port } })
-}
-
-function resolveSubnet(text: string, index: number): string {
-  const subnet = parseSubnet(text)
-  if (subnet !== undefined) return subnet
-  throw optionError(`crashEvidence.trustedSubnets[${index}]`, text, subnetRule)
 }
 
 function resolveAdvertise(advertise: Address | undefined, listened: string): Address | undefined {

@@ -11,6 +11,7 @@ import type { Counters } from './counters.ts'
 import { type BoundDatagrams, bindDatagrams, mismatchText } from './datagrams/datagrams.ts'
 import { type Dialled, type Enter, type Node, startNode } from './libp2p/node.ts'
 import { streamsAt, type Transport } from './libp2p/transport.ts'
+import { lifelineObstacle } from './lifelines/obstacle.ts'
 import type { WatchedLines } from './lifelines/watched-lines.ts'
 import { InboundStreams } from './links/inbound.ts'
 import { OutboundStreams } from './links/streams.ts'
@@ -57,7 +58,7 @@ export class Sockets {
   constructor(setup: SocketsOptions) {
     const { parts, options, transport, counters, keyring, notices, clock } = setup
     const { node, pendingConnections, handle } = setup
-    const { cluster, trustedSubnets } = options
+    const { cluster } = options
     const { dial } = node
     const self = node.libp2p.peerId.toString()
     const protocol = frameProtocol(cluster)
@@ -95,7 +96,6 @@ export class Sockets {
       dial,
       counters,
       transport,
-      trustedSubnets,
       authenticator,
       clock,
       handle,
@@ -153,7 +153,8 @@ export function bind(
       }
       const enter: Enter = (connection) => pendingConnections.enter(connection)
       const dialled: Dialled = (connection) => pendingConnections.dialled(connection)
-      const screen = transport.name === 'tcp' ? setup.watchedLines?.screen : undefined
+      const isWatching = transport.name === 'tcp' && lifelineObstacle() !== 'platform'
+      const screen = isWatching ? setup.watchedLines?.screen : undefined
       const gates = { enter, dialled, screen }
       const node = await startNode({ transport, host, port: streamPort, key, ...gates })
       pendingConnections.watch(node.libp2p)

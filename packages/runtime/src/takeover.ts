@@ -20,6 +20,9 @@ const marginMs = 3_000
 /** A voter is missing from its cluster between the old process's exit and the next attempt. */
 const retryMs = 25
 
+/** A peer that checks whether a port's process has ended binds that port for a moment. */
+export const minBindWaitMs = 250
+
 /**
  * How long the replaced process may still run. Zero unless pm2 has restarted this process in cluster
  * mode. pm2 copies a process's settings into its environment (lib/ProcessContainer.js).

@@ -141,14 +141,6 @@ describe('options', function () {
     })
   }
 
-  it('trim the trusted subnets, and name a wrong one by its index', async () => {
-    const trustedSubnets = '10.0.0.0/8, fd00::/8,'.split(',')
-    const resolved = resolveOptions({ ...options, trustedSubnets })
-    assert.deepEqual(resolved.trustedSubnets, ['10.0.0.0/8', 'fd00::/8'])
-    const error = await refusal({ trustedSubnets: ['', '10.0.0.0/33'] })
-    isAbout(error, 'crashEvidence.trustedSubnets[1]', '10.0.0.0/33')
-  })
-
   it('refuse an empty cluster name', async () => {
     isAbout(await refusal({ cluster: '' }), 'cluster', '')
   })

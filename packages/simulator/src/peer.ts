@@ -15,6 +15,7 @@ import {
 } from '@quorate/kernel'
 import { defaultLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { Environment } from './environment.ts'
+import { hasRefusals } from './faults/plan.ts'
 import { futureFeatures, type PeerSetup } from './faults/presets.ts'
 import type { ProcessRun } from './process-run.ts'
 import type { Handle } from './world/datagrams.ts'
@@ -427,8 +428,7 @@ export class SimulatedPeer {
     const { lifelines } = this.#simulation
     const warn = () => this.#simulation.count('lifeline-warning')
     let deliver: Handle = () => {}
-    const prober = new SimulatedProber(world, topology, process, plan.auto?.kind !== 'host')
-    prober.trustsRefusals = !plan.hasLifelines || plan.auto?.kind === 'host'
+    const prober = new SimulatedProber(world, topology, process, hasRefusals(plan))
     const changeAddress = () => this.changeAddress()
     const site = { world, topology, datagrams, process, changeAddress }
     const lan = plan.isOnLan ? new SimulatedLan(site) : undefined

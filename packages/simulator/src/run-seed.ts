@@ -80,7 +80,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     presets: presetsOf(seed),
     hasExits: hasExits(seed) || (isLanRun && seed % 2 === 0),
     isOnLan: isLanRun,
-    isSubnetTrusted: (seed + 1) % 5 > 1,
+    isOneMachine: (seed + 1) % 5 > 1,
     replacesMachines: seed % 7 < 3,
     hasLifelines: hasLifelines(seed),
     zones: zonesOf(seed),
@@ -203,7 +203,7 @@ function replaceMachines(simulation: Simulation): void {
 }
 
 export function describePlan(plan: Plan): string {
-  return `${describeRun(plan)}; timing ${plan.presets}${plan.isSubnetTrusted ? '' : '; untrusted subnet'}${plan.hasLifelines ? '; lifelines' : ''}`
+  return `${describeRun(plan)}; timing ${plan.presets}${plan.isOneMachine ? '' : '; several machines'}${plan.hasLifelines ? '; lifelines' : ''}`
 }
 
 function describeRun(plan: Plan): string {

@@ -101,7 +101,7 @@ describe('The command', function () {
     await ui.done
   })
 
-  it("gives a served peer --crash-evidence, and reports the peer's refusal of a subnet", async () => {
+  it('refuses to serve with a subnet as its crash evidence', async () => {
     const env = {
       QUORATE_CLUSTER: uniqueCluster('evidence'),
       QUORATE_CRASH_EVIDENCE: '10.0.0.0/99',

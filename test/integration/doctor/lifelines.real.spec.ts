@@ -82,6 +82,15 @@ onTcpAlone('the state of lifelines', 'lifelines need TCP', function () {
     })
   }
 
+  it('is no warning by default, and needs no option on loopback', async () => {
+    const workerData = { url: import.meta.resolve('quorate'), options: joining() }
+    const [{ warnings }] = await once(new Worker(inThread, { eval: true, workerData }), 'message')
+    assert.deepEqual(warnings, [])
+    const peer = await createPeer(joining())
+    peers.push(peer)
+    await until('the voters watch it', () => peer.inspect().lifelines.watchedBy.length === 3)
+  })
+
   it('reaches stderr without a logger, for a peer whose kernel does not reset', async () => {
     const options = JSON.stringify({ ...joining(), crashEvidence: 'lifelines' })
     const words = ['-e', withoutResets, import.meta.resolve('quorate'), options]

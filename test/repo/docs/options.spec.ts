@@ -43,13 +43,11 @@ describe('the options reference', () => {
 
   it('shows the defaults of runAs, and no others', () => {
     const source = read('packages/peer/src/env/run-as.ts')
-    const inCode = [...source.matchAll(/^ {2}\[(\[.+?\]), \{ (.+?) \}/gm)].map(
-      ([, roles, value]) => [roles.includes('script'), value],
-    )
+    const inCode = [...source.matchAll(/^ {2}\[\{ (.+?) \}/gm)].map(([, value]) => value)
     const documented = tableRows(section(page, '## `runAs`'))
       .filter(([, value]) => value.startsWith('`'))
-      .map(([roles, value]) => [roles.startsWith('Both'), value.split('`')[1]])
-    assert.equal(inCode.length, 4)
+      .map(([, value]) => value.split('`')[1])
+    assert.equal(inCode.length, 3)
     assert.deepEqual(documented, inCode)
   })
 

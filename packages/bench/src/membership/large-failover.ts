@@ -2,7 +2,7 @@
  * Starts 30 processes with the README's options at once, kills their leader, and has all others write.
  * Each run has a new cluster, because the first failover costs most.
  *
- *     npm run bench -- large-failover [RUNS [SECONDS [lifelines]]]   default: 10 runs, which rest for 20 s first
+ *     npm run bench -- large-failover [RUNS [SECONDS]]   default: 10 runs, which rest for 20 s first
  *     npm run bench -- large-failover --peers 20 --timing economy
  *
  * Exits with 1 if a session was lost.
@@ -27,15 +27,14 @@ const { positionals, values } = parseArgs({
   allowPositionals: true,
 })
 const [runs = 10, restSeconds = 20] = positionals.slice(0, 2).map(Number)
-const option = positionals[2] ?? ''
 const count = Number(values.peers)
 requireUsage(
   isWhole(runs, 1, 100) &&
     isWhole(restSeconds, 0, 100) &&
     isWhole(count, 3, 100) &&
-    ['', 'lifelines'].includes(option) &&
+    positionals.length <= 2 &&
     ['lan', 'economy'].includes(values.timing),
-  'large-failover [RUNS [SECONDS [lifelines]]] [--peers N] [--timing lan|economy]: up to 100 of each',
+  'large-failover [RUNS [SECONDS]] [--peers N] [--timing lan|economy]: up to 100 of each',
 )
 
 const program = await installedProgram(new URL('together-peer.ts', import.meta.url))
@@ -53,7 +52,7 @@ process.exit()
 /** Returns a row of the table. */
 async function failOver(): Promise<number[]> {
   const startedAt = monotonicMs()
-  const args = [`failover-${randomUUID()}`, values.timing, option]
+  const args = [`failover-${randomUUID()}`, values.timing]
   const peers = Array.from(
     { length: count },
     (): Process => new Forked(program, args, { limitMs: 120_000 }),

@@ -19,8 +19,7 @@ const [cluster = '', timing, load] = process.argv.slice(2) as [
   string,
 ]
 const counts = { suspicions: 0, sessionsLost: 0 }
-const crashEvidence = load === 'lifelines' ? 'lifelines' : undefined
-const peer = await createPeer({ cluster, bootstrap: 'auto', timing, crashEvidence })
+const peer = await createPeer({ cluster, bootstrap: 'auto', timing })
 peer.on('member:suspect', () => counts.suspicions++)
 peer.on('session:expire', () => counts.sessionsLost++)
 peer.on('session:open', () =>

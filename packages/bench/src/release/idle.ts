@@ -21,11 +21,11 @@ const automatic = {
 
 export async function idleWithLan(experiment: Experiment): Promise<Paired[]> {
   const { released, checkout } = experiment
-  const [reference = [], subject = [], slower = [], watching = []] = await sample(experiment, [
+  const [reference = [], subject = [], slower = [], unwatched = []] = await sample(experiment, [
     embedded(released, automatic),
     embedded(checkout, automatic),
     embedded(checkout, { ...automatic, timing: 'economy' }),
-    embedded(checkout, { ...automatic, crashEvidence: 'lifelines' }),
+    embedded(checkout, { ...automatic, crashEvidence: 'off' }),
   ])
   return [
     { figure: figureOf("'lan'"), reference, subject },
@@ -35,9 +35,9 @@ export async function idleWithLan(experiment: Experiment): Promise<Paired[]> {
       subject: slower,
     },
     {
-      figure: figureOf('this checkout, default → lifelines'),
-      reference: subject,
-      subject: watching,
+      figure: figureOf('this checkout, crash evidence off → default'),
+      reference: unwatched,
+      subject,
     },
   ]
 }

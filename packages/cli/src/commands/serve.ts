@@ -77,8 +77,8 @@ export function addServeCommand(program: Command, context: CommandContext): void
     flag('--limits <name=number,…>', "the cluster's limits").argParser(parseNumbers),
     flag('--election <algorithm>', "the cluster's algorithm").choices(['bully', 'ring']),
     flag(
-      '--crash-evidence <lifelines|auto|off|cidr,…>',
-      'what proves a crash; use lifelines on several machines',
+      '--crash-evidence <lifelines|auto|off>',
+      'whether proof of a crash replaces the timeouts',
     ).argParser(parseCrashEvidence),
     flag('--allow <id,…>', 'the only peers that may connect').argParser(parseList),
     flag('--accept-risks <name,…>', 'the risks not to tell of').argParser(parseList),

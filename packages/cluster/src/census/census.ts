@@ -189,9 +189,8 @@ export class Census implements Component {
     target.probedAt = undefined
     target.probeAt = this.#nextProbeAt(target, probedAt, now)
     if (probed.result !== 'absent' || probed.isRefused !== true) return
-    const askedAt = Math.min(now, probedAt + (probed.refusedAfterMs ?? 0))
     if (probedAt >= this.#since)
-      this.#record(target, { address, askedAt, status: undefined, hasPromised: false })
+      this.#record(target, { address, askedAt: probedAt, status: undefined, hasPromised: false })
   }
 
   #want(address: Address, now: Instant): Target {

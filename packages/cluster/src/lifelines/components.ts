@@ -1,4 +1,4 @@
-/** Builds the components of `crashEvidence: 'lifelines'`. */
+/** Builds the components that hold and watch lifelines. */
 import type { Ports } from '@quorate/kernel'
 import type { Component } from '../routing/component.ts'
 import type { Inbox } from '../routing/inbox.ts'

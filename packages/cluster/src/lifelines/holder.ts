@@ -64,11 +64,12 @@ export class LifelineHolder implements Component {
   readonly #pairs = new Map<PeerId, Pair>()
   #requests = 0
   #publishAt: Instant | undefined
-  #hasWarned = false
+  #mayWarn: boolean
 
-  constructor(parts: ClusterParts, { obstacle }: Lifelines, nonce: string) {
+  constructor(parts: ClusterParts, { obstacle, areOptional }: Lifelines, nonce: string) {
     this.#parts = parts
     this.#obstacle = obstacle
+    this.#mayWarn = !areOptional
     this.#nonce = nonce
     parts.localStatus.lifelines = obstacle ?? 'working'
   }
@@ -217,8 +218,8 @@ export class LifelineHolder implements Component {
   }
 
   #warn(state: Exclude<LifelineState, 'working'>): void {
-    if (this.#hasWarned) return
-    this.#hasWarned = true
+    if (!this.#mayWarn) return
+    this.#mayWarn = false
     const text = `lifelines cannot show a crash of this peer, so its locks may wait for the session timeout: ${lifelineReasons[state]}`
     this.#perform({ type: 'warn', text })
   }

@@ -13,7 +13,7 @@ export interface LifelineStatus {
 
 /** @internal */
 export const lifelineReasons: Record<Exclude<LifelineState, 'working'> | 'off', string> = {
-  off: "it does not run with crashEvidence: 'lifelines'",
+  off: "it does not run with crashEvidence: 'lifelines' or 'auto', or is of the previous release",
   'few-voters': 'too few other voters are running with lifelines',
   translated: 'NAT or a proxy changes the addresses or ports of its connections to the voters',
   unreachable: 'the voters do not accept its lifelines',
@@ -35,7 +35,7 @@ export function watchesLifelines(member: Member | undefined): boolean {
 
 /**
  * Says whose locks lifelines would free at once, from what each member gossips about itself. `own` is
- * more recent than the tags of `self`. Returns undefined if no member has the option.
+ * more recent than the tags of `self`. Returns undefined if no member uses lifelines.
  * @internal
  */
 export function lifelineCoverage(

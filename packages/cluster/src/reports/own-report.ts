@@ -28,7 +28,7 @@ import { release } from './release.ts'
 const restoreMarker = '/quorate/restore'
 
 export interface ReportSources extends ClusterParts {
-  readonly ports: Pick<Ports, 'clock' | 'storage'>
+  readonly ports: Pick<Ports, 'clock' | 'storage' | 'lifelines'>
   readonly options: Pick<ClusterOptions, 'zone' | 'bootstrap'>
   readonly auto: AutoMember
   readonly waitReason: () => string | undefined
@@ -91,6 +91,7 @@ export class OwnReport implements Component {
       waitReason: waitReason()?.slice(0, maxReasonLength),
       isHeldBack: this.#sources.lan?.isHeldBack() ?? false,
       ...(refusals.length > 0 && { refusals }),
+      ...(ports.lifelines?.areOptional && { areLifelinesOptional: true }),
       uptimeMs: Math.round(now - (this.#startedAt ?? now)),
       wallMs: Math.max(0, Math.round(ports.clock.wall())),
       syncsMs: delays.syncsMs,

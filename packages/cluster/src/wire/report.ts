@@ -72,6 +72,8 @@ export interface Report {
   readonly stallsMs: readonly number[]
   /** The election timeout that it asks for as the leader, while overload has made that longer. */
   readonly overloadTimeoutMs?: number
+  /** @internal Whether the peer uses lifelines only where they work, as by default. */
+  readonly areLifelinesOptional?: true
   /** The paths to live members that are not known to work. */
   readonly paths: readonly ReportedPath[]
   /** Undefined unless it runs `bootstrap: 'auto'` with a list that can be wrong. */
@@ -216,6 +218,7 @@ function reportOf(wire: WireReport): Report | undefined {
     waitReason: wire.waitReason.slice(0, maxReasonLength) || undefined,
     ...(wire.isHeldBack !== undefined && { isHeldBack: wire.isHeldBack }),
     ...(refusals.length > 0 && { refusals }),
+    ...(wire.areLifelinesOptional && { areLifelinesOptional: true }),
     uptimeMs,
     wallMs,
     syncsMs,

@@ -70,10 +70,10 @@ describe('Census', () => {
     })
   }
 
-  it('dates a refusal from its connection attempt, however late the result arrives', () => {
+  it('dates a refusal from the start of its probe, however late the result arrives', () => {
     const { census, step } = probing()
-    census.onInput({ ...refused, refusedAfterMs: 900 }, 2_000)
-    const askedAt = probeTimeoutMs + 900
+    census.onInput(refused, 2_000)
+    const askedAt = probeTimeoutMs
     assert.equal(step(2_000).findings[0]?.askedAt, askedAt)
     assert.deepEqual(step(askedAt + census.validMs + 1).silent, [address])
   })
@@ -81,7 +81,7 @@ describe('Census', () => {
   it('ignores a probe that began before a restart', () => {
     const { census, step } = probing()
     census.restart(500)
-    census.onInput({ ...refused, refusedAfterMs: 900 }, 1_000)
+    census.onInput(refused, 1_000)
     assert.deepEqual(step(1_000).silent, [address])
   })
 

@@ -8,6 +8,8 @@ import type { Address } from '../ids.ts'
 export interface Lifelines {
   /** Why this process can hold no lines. With `quic` or `platform`, it watches none either. */
   readonly obstacle: 'quic' | 'platform' | 'thread' | 'io-uring' | undefined
+  /** Whether they are used only where they work. Nothing then warns where they do not. */
+  readonly areOptional?: boolean
   /** Returns a token that cannot be guessed. */
   readonly newToken: () => string
   readonly perform: (action: LifelineAction) => void

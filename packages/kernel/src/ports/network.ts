@@ -34,8 +34,8 @@ export interface Streams {
    */
   sendLast?: (peer: PeerId, frame: Uint8Array, keepUntil: Instant) => boolean
   /**
-   * Asks the host at `address` whether anything listens there, by TCP and by connected UDP; ends
-   * in `verified`. `refused` is true only when both were refused, and never over QUIC.
+   * Checks whether the process at `address` has ended; ends in `verified`. `refused` is true only if
+   * this machine refuses a connection and confirms that no peer has the port, and never over QUIC.
    */
   verify: (peer: PeerId, address: Address) => void
 }
@@ -56,10 +56,8 @@ export type ProbeResult =
       readonly result: 'absent'
       /** Whether the connection was refused. A firewall may have done that for a running peer. */
       readonly isClosed?: boolean
-      /** Whether the address refused both TCP and UDP, which is crash evidence. */
+      /** Whether this machine refused it, and confirmed that no peer has the port. That is crash evidence. */
       readonly isRefused?: boolean
-      /** The last refused connection began this long after the probe. @default 0 */
-      readonly refusedAfterMs?: number
     }
   /** The responder is not another peer of this cluster, or it refuses to authenticate. */
   | { readonly result: 'foreign' }

@@ -33,7 +33,7 @@ export interface Ports extends RejoinPorts {
   readonly streams: Streams
   /** Undefined where a stalled process looks the same as none, as over QUIC. */
   readonly prober?: Prober | undefined
-  /** @internal Only with `crashEvidence: 'lifelines'`. */
+  /** @internal Absent with `crashEvidence: 'off'`. */
   readonly lifelines?: Lifelines | undefined
   /** Whether peers that no list names can find this one, by multicast or its fixed port. @default false */
   readonly mayBeFound?: boolean

@@ -16,7 +16,6 @@ import {
 import type { PacketSender } from '../gossip/packet-sender.ts'
 import type { Pace } from '../options.ts'
 import type { Detector } from '../probe/detector.ts'
-import type { HostPacer } from '../probe/host-pacer.ts'
 import { isLive, type Member } from '../view/member.ts'
 import type { View } from '../view/view.ts'
 import type { Message } from '../wire/wire.ts'
@@ -33,19 +32,12 @@ export interface JoinManagerOptions {
   readonly random: Random
   readonly view: View
   readonly sender: PacketSender
-  readonly pacer: HostPacer
   readonly detector: Detector
   readonly mark: (mark: JoinerMark) => void
 }
 
 /** How many seeds to contact at a time until the first full view arrives. */
 const joinsAtOnce = 4
-
-/**
- * The first joins to a newly discovered address are never paced. Bootstrapping waits for their answer
- * (`isAsking`), and a running cluster may be at that address. The second covers the loss of the first.
- */
-const unpacedJoins = 2
 
 export class JoinManager {
   readonly #options: JoinManagerOptions
@@ -140,15 +132,12 @@ export class JoinManager {
 
   /** Sends the joins and pings that are due. */
   flush(now: Instant): void {
-    const { sender, pacer, detector, mark } = this.#options
+    const { sender, detector, mark } = this.#options
     const patience = detector.patience(now, this.#unverified.size)
     for (const join of this.#seeds.due(now, this.#hasView ? 1 : joinsAtOnce, patience)) {
-      if (this.#seeds.attemptsAt(join.address) <= unpacedJoins) this.#sendJoin(join)
-      else pacer.submit(join.address, () => this.#sendJoin(join), now)
+      this.#sendJoin(join)
     }
-    for (const join of this.#book.due(now)) {
-      pacer.submit(join.address, () => this.#sendJoin(join), now)
-    }
+    for (const join of this.#book.due(now)) this.#sendJoin(join)
     const { ask, silent } = this.#unverified.due(now, patience)
     for (const { id, address, sequence, isIndirect } of ask) {
       sender.ping({ id, address }, sequence, true)

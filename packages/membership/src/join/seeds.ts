@@ -59,11 +59,6 @@ export class SeedList {
     }
   }
 
-  /** How many joins to this address have been due so far. */
-  attemptsAt(address: Address): number {
-    return this.#candidates.get(address)?.attempts ?? 0
-  }
-
   /** Whether a pending join has this sequence number. */
   hasAsked(sequence: number): boolean {
     for (const candidate of this.#candidates.values()) {

@@ -83,15 +83,11 @@ export function parseBootstrap(text: string): 'auto' | { expect: number } | unde
   throw new UnreadableText('auto, or the number of initial voters, or none')
 }
 
-/** Parses `lifelines`, `auto`, `off`, or the subnets to trust besides those of `auto`. */
-export function parseCrashEvidence(
-  text: string,
-): 'lifelines' | 'auto' | 'off' | { trustedSubnets: string[] } {
+export function parseCrashEvidence(text: string): 'auto' | 'lifelines' | 'off' {
   const name = text.trim().toLowerCase()
-  if (name === 'lifelines' || name === 'auto' || name === 'off') return name
-  const trustedSubnets = parseList(text)
-  if (name !== '' && trustedSubnets.every((it) => it.includes('/'))) return { trustedSubnets }
-  throw new UnreadableText('lifelines, auto, off, or subnets such as 10.244.0.0/16')
+  if (name === 'auto' || name === 'lifelines' || name === 'off') return name
+  const hint = name.includes('/') ? ' (the default needs no trusted subnets)' : ''
+  throw new UnreadableText(`lifelines, auto or off${hint}`)
 }
 
 export interface Listen {

@@ -1,25 +1,22 @@
-/** The option `runAs`: reads the variables, and fills in the defaults of a replica or a script. */
+/** The option `runAs`: reads the variables, and fills in the defaults of a replica. */
 import { isMainThread } from 'node:worker_threads'
-import { lifelineObstacle } from '@quorate/runtime'
 import { given } from '../arguments/rules.ts'
 import type { PeerOptions } from '../options/peer-options.ts'
 import { whyDeployed } from './deployed.ts'
 import { readVariables, requireHostForDiscovery } from './options-from-env.ts'
-import { isLoopbackHost } from './parsers.ts'
 import type { Environment } from './variables.ts'
 
 type Options = Partial<PeerOptions>
-type Default = [roles: string[], value: Options, applies: (options: Options) => boolean]
+type Default = [value: Options, applies: (options: Options) => boolean]
 
 /**
- * A default yields only where it cannot work, so that any other conflict gets its usual error.
+ * A replica's defaults. Each yields only where it cannot work, so that any other conflict gets its usual error.
  * docs/reference/options.md has the same table.
  */
 const defaults: readonly Default[] = [
-  [['replica'], { bootstrap: 'auto' }, (it) => it.voter !== false && hostOf(it) !== 'lan'],
-  [['replica'], { stopOnSignal: true }, () => isMainThread],
-  [['replica'], { worker: true }, (it) => it.timing === 'datacenter' && it.transport !== 'quic'],
-  [['replica', 'script'], { crashEvidence: 'lifelines' }, hasUseForLifelines],
+  [{ bootstrap: 'auto' }, (it) => it.voter !== false && hostOf(it) !== 'lan'],
+  [{ stopOnSignal: true }, () => isMainThread],
+  [{ worker: true }, (it) => it.timing === 'datacenter' && it.transport !== 'quic'],
 ]
 
 /**
@@ -33,17 +30,12 @@ export function withRunAs(code: PeerOptions, env: Environment = process.env): Pe
   const set = { ...given(code), ...readVariables(env, use, code) } as PeerOptions
   // A variable that names single times keeps the code's preset, with its defaults.
   const facts = typeof set.timing === 'object' ? { ...set, timing: code.timing } : set
-  const rows = defaults.filter(([roles, , applies]) => roles.includes(role) && applies(facts))
-  const options = Object.assign({}, ...rows.map(([, value]) => value), set)
+  const rows = defaults.filter(([, applies]) => role === 'replica' && applies(facts))
+  const options = Object.assign({}, ...rows.map(([value]) => value), set)
   // A deployed replica gets one error for all that it lacks.
   const isToldLater = options.bootstrap !== undefined && whyDeployed(undefined, env) !== undefined
   if (!isToldLater) requireHostForDiscovery(env, options)
   return options
-}
-
-function hasUseForLifelines(options: Options): boolean {
-  if (isLoopbackHost(hostOf(options))) return false
-  return options.transport !== 'quic' && lifelineObstacle() === undefined
 }
 
 function hostOf({ listen }: Options): string {

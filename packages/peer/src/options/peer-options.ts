@@ -67,26 +67,14 @@ export interface PeerOptions {
    */
   readonly transport?: TransportName | undefined
   /**
-   * With `auto`, the cluster does not wait for a peer whose process has died. That peer's kernel
-   * closes its connections and refuses new ones, which counts as proof of a crash if nothing else
-   * can answer at its address. See "Crash evidence" in docs/reference/guarantees.md. With `off`,
-   * only timeouts detect a crash. Set it on every peer if something between them can refuse
-   * connections on a peer's behalf.
+   * Whether proof that a process has ended replaces the timeouts, so that its locks move at once.
    *
-   * `auto` accepts that proof only for peers on this machine. `{ trustedSubnets }` also accepts it in
-   * these subnets, in CIDR notation. List a subnet only if no other device there can get the address
-   * of a running peer, and no firewall, proxy or NAT can refuse a connection to it.
-   *
-   * `lifelines` is for several machines. It accepts refusals only on this machine. Each peer also holds
-   * two silent connections to each voter, which only the end of its process closes in two different ways.
+   * With `auto`, each peer holds two silent connections to each voter, which only the end of its
+   * process closes in two different ways. A refusal on this machine counts too, once the system
+   * confirms it. `lifelines` does the same, and warns where those connections do not work.
    * @default 'auto'
    */
-  readonly crashEvidence?:
-    | 'auto'
-    | 'off'
-    | 'lifelines'
-    | { readonly trustedSubnets: readonly string[] }
-    | undefined
+  readonly crashEvidence?: 'auto' | 'lifelines' | 'off' | undefined
   /**
    * The `host:port` at which others reach this peer, if it differs from the listen address: behind
    * NAT, in a container, or on a wildcard address. Give exactly one, and a fixed `listen.port`. If
@@ -372,9 +360,10 @@ export interface ResolvedOptions {
   readonly listen: { readonly host: string; readonly port: number }
   readonly transport: TransportName
   readonly crashEvidence: boolean
-  readonly trustedSubnets?: readonly string[] | undefined
   /** @internal */
   readonly hasLifelines?: boolean | undefined
+  /** @internal */
+  readonly areLifelinesOptional?: boolean | undefined
   readonly advertise: Address | undefined
   readonly discovery: PortsOptions['discovery']
   readonly gossip: boolean

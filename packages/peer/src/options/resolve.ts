@@ -150,17 +150,12 @@ function resolveTransport(transport: PeerOptions['transport'] = 'tcp'): Transpor
 
 function resolveCrashEvidence(
   evidence: PeerOptions['crashEvidence'] = 'auto',
-): Pick<ResolvedOptions, 'crashEvidence' | 'trustedSubnets' | 'hasLifelines'> {
-  if (evidence === 'auto' || evidence === 'off') return { crashEvidence: evidence === 'auto' }
-  if (evidence === 'lifelines') return { crashEvidence: true, hasLifelines: true }
-  const rule = "'lifelines', 'auto' or 'off', or { trustedSubnets: [...] }"
-  requireRule('crashEvidence', evidence, !Array.isArray(evidence), rule)
-  requireFields('crashEvidence', evidence, ['trustedSubnets'], rule)
-  const { trustedSubnets } = evidence
-  const isList = Array.isArray(trustedSubnets)
-  requireRule('crashEvidence.trustedSubnets', trustedSubnets, isList, 'an array of subnets')
-  // The runtime checks each subnet.
-  return { crashEvidence: true, trustedSubnets: [...trustedSubnets] }
+): Pick<ResolvedOptions, 'crashEvidence' | 'hasLifelines' | 'areLifelinesOptional'> {
+  const isKnown = ['auto', 'lifelines', 'off'].includes(evidence)
+  const hint = typeof evidence === 'object' ? ' (the default needs no trustedSubnets)' : ''
+  requireRule('crashEvidence', evidence, isKnown, `'lifelines', 'auto' or 'off'${hint}`)
+  if (evidence === 'off') return { crashEvidence: false }
+  return { crashEvidence: true, hasLifelines: true, areLifelinesOptional: evidence === 'auto' }
 }
 
 function resolveAdvertise(advertise: PeerOptions['advertise']): Address | undefined {

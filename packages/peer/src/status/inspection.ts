@@ -83,7 +83,7 @@ export interface Inspection {
   readonly session: { readonly id: string | undefined; readonly status: SessionStatus }
   /** The members that this peer knows, including those that recently died or left. */
   readonly members: readonly Pick<Member, 'id' | 'name' | 'address' | 'status' | 'incarnation'>[]
-  /** Absent unless a member has `crashEvidence: 'lifelines'`. */
+  /** Absent if every member has `crashEvidence: 'off'`. */
   readonly lifelines?: {
     /** The voters that watch this peer's lifelines. */
     readonly watchedBy: readonly PeerId[]

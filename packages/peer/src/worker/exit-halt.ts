@@ -2,7 +2,7 @@
  * Halts a peer's thread when the process exits. Node terminates its threads first, and only then
  * finishes the queued file writes. Without the halt, two things go wrong:
  *
- * - The thread's sockets close, and their refusals move a lock before the holder's last write. So the
+ * - The thread's sockets close, and their free ports move a lock before the holder's last write. So the
  *   main thread takes over the UDP port, while the thread still listens on TCP. The kernel closes that
  *   socket when the process has ended.
  * - Termination can fall into a call of classic-level, which ignores the errors of Node-API. It then

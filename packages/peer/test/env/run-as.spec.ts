@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
 import { wanTiming } from '@quorate/kernel'
-import { lifelineObstacle } from '@quorate/runtime'
 import { optionsFromEnv } from '../../src/env/options-from-env.ts'
 import { withRunAs } from '../../src/env/run-as.ts'
 import { resolveOptions } from '../../src/options/resolve.ts'
@@ -19,7 +18,6 @@ const machine = {
   QUORATE_SEEDS: '10.0.0.1:7400,10.0.0.2:7400',
   QUORATE_DATA: '/var/lib/orders',
 }
-const lifelines = lifelineObstacle() === undefined ? 'lifelines' : undefined
 
 const replica = (code = {}, env = {}) =>
   withRunAs({ cluster: 'orders', runAs: 'replica', ...code }, { NODE_ENV: 'test', ...env })
@@ -77,11 +75,10 @@ describe('runAs', () => {
       assert.equal(resolveOptions(replica()).exitsOnFatal, true)
     })
 
-    it('adds the options of optionsFromEnv, and lifelines, on one of several machines', () => {
+    it('adds the options of optionsFromEnv on one of several machines', () => {
       assert.deepEqual(replica({}, machine), {
         runAs: 'replica',
         ...defaults,
-        ...(lifelines && { crashEvidence: lifelines }),
         ...optionsFromEnv(machine),
       })
     })
@@ -230,25 +227,12 @@ describe('runAs', () => {
         assert.throws(() => resolveOptions(replica(code, env)), refusal(option))
       }
     })
-
-    it('uses lifelines only beyond loopback, and where they can work', () => {
-      const evidence = (host, code) => replica({ listen: { host }, ...code }).crashEvidence
-      for (const host of [undefined, '127.0.0.1', ' 127.0.0.2 ', 'localhost', '::1']) {
-        assert.equal(evidence(host), undefined)
-      }
-      for (const host of ['10.0.0.1', '0.0.0.0', '::', 'lan'])
-        assert.equal(evidence(host), lifelines)
-      assert.equal(evidence('10.0.0.1', { transport: 'quic' }), undefined)
-      process.env.UV_USE_IO_URING = '1'
-      assert.equal(evidence('10.0.0.1'), undefined)
-    })
   })
 
   describe('of a script', () => {
-    it('adds only lifelines to the options of optionsFromEnv', () => {
+    it('adds nothing to the options of optionsFromEnv', () => {
       assert.deepEqual(script({}, { ...machine, QUORATE_TIMING: 'datacenter' }), {
         runAs: 'script',
-        ...(lifelines && { crashEvidence: lifelines }),
         ...optionsFromEnv({ ...machine, QUORATE_TIMING: 'datacenter' }, { script: true }),
       })
     })

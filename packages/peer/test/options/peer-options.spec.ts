@@ -218,6 +218,8 @@ describe('options', () => {
       listen: { host: '127.0.0.1', port: 0 },
       transport: 'tcp',
       crashEvidence: true,
+      hasLifelines: true,
+      areLifelinesOptional: true,
       discovery: { lan: true, seeds: [], dns: undefined, file: undefined },
       gossip: true,
       bootstrap: undefined,

@@ -62,23 +62,19 @@ describe('timing values', () => {
   })
 })
 
-describe("crashEvidence: 'lifelines'", () => {
-  it('reaches the ports, and trusts no subnet', () => {
-    const ports = resolve({ crashEvidence: 'lifelines' })
-    assert.deepEqual([ports.crashEvidence, ports.hasLifelines], [true, true])
-    assert.equal(ports.trustedSubnets, undefined)
-  })
-})
-
-describe('trusted subnets', () => {
-  it('reach the ports, with crash evidence on', () => {
-    const ports = resolve({ crashEvidence: { trustedSubnets: ['10.0.0.0/8'] } })
-    assert.deepEqual([ports.crashEvidence, ports.trustedSubnets], [true, ['10.0.0.0/8']])
+describe('crashEvidence', () => {
+  it("uses lifelines unless it is 'off', and insists on them with 'lifelines'", () => {
+    const lifelinesWith = (crashEvidence) => {
+      const { hasLifelines, areLifelinesOptional } = resolve({ crashEvidence })
+      return hasLifelines ? (areLifelinesOptional ? 'optional' : 'wanted') : 'none'
+    }
+    const given = [undefined, 'auto', 'lifelines', 'off']
+    assert.deepEqual(given.map(lifelinesWith), ['optional', 'optional', 'wanted', 'none'])
   })
 
-  it('must be an array in an object', () => {
-    assert.throws(() => resolve({ crashEvidence: ['10.0.0.0/8'] }), /\{ trustedSubnets/)
-    assert.throws(() => resolve({ crashEvidence: { trustedSubnets: '10.0.0.0/8' } }), /an array/)
+  it('says what replaces trusted subnets', () => {
+    const crashEvidence = { trustedSubnets: ['10.0.0.0/8'] }
+    assert.throws(() => resolve({ crashEvidence }), /the default needs no trustedSubnets/)
   })
 })
 

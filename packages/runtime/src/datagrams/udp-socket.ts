@@ -21,8 +21,21 @@ export function bindAtOnce(host: string, port: number): Socket | undefined {
   return isBound ? socket : undefined
 }
 
+/** Whether the port can be bound. It is free again at once. */
+export function canBind(host: string, port: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = udpSocket(isIP(host) === 6 ? 6 : 4)
+    const answer = (isBound: boolean) => {
+      socket.close()
+      resolve(isBound)
+    }
+    socket.once('error', () => answer(false))
+    socket.bind({ address: host, port, exclusive: true }, () => answer(true))
+  })
+}
+
 /**
- * Keeps the kernel from refusing datagrams to this address. Returns a function that frees the port,
+ * Keeps other peers from finding this address free. Returns a function that frees the port,
  * or undefined if it cannot be bound.
  *
  * @internal

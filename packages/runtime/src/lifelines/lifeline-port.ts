@@ -14,11 +14,13 @@ export interface MainThreadLines {
 
 interface LifelineOptions {
   readonly transport?: TransportName
+  readonly areLifelinesOptional?: boolean | undefined
   readonly mainThreadLines?: MainThreadLines
 }
 
 export class LifelinePort implements Lifelines {
   readonly obstacle: Lifelines['obstacle']
+  readonly areOptional: boolean
   readonly #held: Pick<HeldLines, 'perform'>
   readonly #watched: WatchedLines
   readonly #handle: (input: LifelineInput) => void
@@ -27,7 +29,7 @@ export class LifelinePort implements Lifelines {
   readonly #waiting = new Set<string>()
 
   constructor(
-    { transport, mainThreadLines: main }: LifelineOptions,
+    { transport, areLifelinesOptional = false, mainThreadLines: main }: LifelineOptions,
     watched: WatchedLines,
     handle: (input: LifelineInput) => void,
     warn: (error: Error) => void,
@@ -35,6 +37,7 @@ export class LifelinePort implements Lifelines {
     const obstacle = main === undefined ? lifelineObstacle() : main.obstacle
     this.obstacle = transport === 'quic' ? 'quic' : obstacle
     this.#held = main?.open(handle) ?? new HeldLines(handle)
+    this.areOptional = areLifelinesOptional
     this.#watched = watched
     this.#handle = handle
     this.#warn = warn

@@ -10,14 +10,13 @@ import { connect, isIP, type Socket } from 'node:net'
 import {
   type Address,
   type Clock,
-  type Instant,
   type NetworkInput,
   type ProbeResult,
   type Prober,
   parseAddress,
 } from '@quorate/kernel'
 import type { Identity } from '../auth/authenticator.ts'
-import { isRefused } from './crash-probe.ts'
+import { isPortFree } from './crash-probe.ts'
 
 /** The multistream-select header, which both ends of a libp2p connection send first. */
 const header = Buffer.from('\x13/multistream/1.0.0\n', 'latin1')
@@ -34,15 +33,6 @@ const maxPromptDrops = 3
 /** Handshakes cost CPU time that the peer needs for starting. */
 const maxHandshakes = 4
 
-/**
- * Linux refuses one datagram a second for each sender (`icmp_ratelimit`), and this peer's polls of
- * the address use those refusals up. Frequent datagrams for over a second get the next one.
- */
-const refusalPatience = { timeoutMs: 1_500, maxPauseMs: 10 }
-
-/** A refusal that took longer has waited for that limit. */
-const lateRefusalMs = 250
-
 /** Errors of this process or host, which say nothing about the address. */
 const localErrors: ReadonlySet<unknown> = new Set([
   'EMFILE',
@@ -57,22 +47,17 @@ export interface AddressProberOptions {
   /** Runs the authentication handshake at an address. Never rejects. */
   readonly identify: (address: Address) => Promise<Identity>
   readonly handle: (input: NetworkInput) => void
-  /** Whether the refusal of both TCP and UDP at an address shows that no peer listens there. */
+  /** Whether the system is asked to confirm a refusal at this address. */
   readonly trustsRefusals?: (address: Address) => boolean
 }
 
 interface Probe {
   readonly address: Address
   readonly connectTimeoutMs: number
-  readonly startedAt: Instant
-  /** When a late refusal of UDP arrived, and the probe connected again. */
-  confirmedAt?: Instant
   promptDrops: number
   isSilent: boolean
   /** Cancels the report of silence; set once a connection has been accepted. */
   cancelReport?: () => void
-  /** Ends the check of a refusal. */
-  confirming?: AbortController
   socket: Socket | undefined
   cancelTimer: (() => void) | undefined
 }
@@ -91,12 +76,7 @@ export class AddressProber implements Prober {
   start(address: Address, connectTimeoutMs: number): void {
     if (this.#isClosed || this.#probes.has(address)) return
     const idle = { promptDrops: 0, isSilent: false, socket: undefined, cancelTimer: undefined }
-    const probe: Probe = {
-      address,
-      connectTimeoutMs,
-      startedAt: this.#options.clock.now(),
-      ...idle,
-    }
+    const probe: Probe = { address, connectTimeoutMs, ...idle }
     this.#probes.set(address, probe)
     this.#after(probe, 0, () => this.#connect(probe))
   }
@@ -107,7 +87,6 @@ export class AddressProber implements Prober {
     this.#probes.delete(address)
     this.#awaitingHandshake.delete(probe)
     probe.cancelReport?.()
-    probe.confirming?.abort()
     release(probe)
   }
 
@@ -163,30 +142,13 @@ export class AddressProber implements Prober {
     socket.once('end', onEnd)
   }
 
-  /**
-   * A firewall may reset connections to a running peer, so a refusal must be crash evidence. If UDP
-   * is refused late, the probe connects once more. A result that dated from the start of the probe
-   * could expire before the next one arrives, and no cluster would start beside this address.
-   */
+  /** A firewall may refuse connections to a running peer. */
   async #confirmRefusal(probe: Probe): Promise<void> {
-    if (probe.confirmedAt !== undefined) {
-      const refusedAfterMs = probe.confirmedAt - probe.startedAt
-      return this.#finish(probe, { result: 'absent', isRefused: true, refusedAfterMs })
-    }
     release(probe)
     probe.cancelReport?.()
-    probe.confirming = new AbortController()
-    const { signal } = probe.confirming
-    const refused = await isRefused(probe.address, { ...refusalPatience, signal }).catch(
-      () => false,
-    )
-    if (signal.aborted) return
-    const now = this.#options.clock.now()
-    if (!refused || now - probe.startedAt < lateRefusalMs) {
-      return this.#finish(probe, { result: 'absent', ...(refused && { isRefused: true }) })
-    }
-    probe.confirmedAt = now
-    this.#connect(probe)
+    const isRefused = await isPortFree(probe.address).catch(() => false)
+    if (this.#probes.get(probe.address) !== probe) return
+    this.#finish(probe, { result: 'absent', isClosed: true, ...(isRefused && { isRefused }) })
   }
 
   #onAccepted(probe: Probe): void {

@@ -1,16 +1,20 @@
 /**
- * Checks whether anything listens at an address, which is half of the evidence for a crash. If the
- * process is gone, its host's kernel refuses both TCP and UDP at once. If the process is only
- * stopped, the kernel accepts TCP and ignores UDP. The address counts as refused only if both are.
+ * Checks whether the peer at an address of this machine has ended. A refused connection does not
+ * prove that, because a firewall can refuse for a live process. So the system must confirm it: a peer
+ * has its UDP port until it ends, and no other socket can bind that port meanwhile. No packet is
+ * involved, and the peer may be stalled, of another user, or in another PID namespace.
  */
 
-import { createSocket } from 'node:dgram'
 import { connect, isIP, type Socket } from 'node:net'
 import { type Address, parseAddress } from '@quorate/kernel'
-import { clearTimeout, setImmediate, setTimeout } from '../time/real-time.ts'
+import { canBind } from '../datagrams/udp-socket.ts'
+import { clearTimeout, delay, setImmediate, setTimeout } from '../time/real-time.ts'
 
 /** A refusal comes within milliseconds. A slower result proves nothing. */
 const probeTimeoutMs = 250
+
+/** The kernel closes a dying process's sockets one by one, and other peers check the same port. */
+const bindPausesMs = [1, 2, 4, 8, 16, 32, 64]
 
 /** A listener that keeps a connection this long is alive: a dead process's sockets close sooner. */
 const keptMs = 25
@@ -18,42 +22,32 @@ const keptMs = 25
 /** A listener that drops this many connections in a row is alive and rejecting them. */
 const maxTcpTries = 8
 
-export interface Patience {
-  /** @default 250 */
-  readonly timeoutMs?: number
-  /** The longest pause between two datagrams. @default no limit */
-  readonly maxPauseMs?: number
-  /** Ends the probe, with the result false. */
-  readonly signal?: AbortSignal
-}
-
 /** Receives a probe's result once, unless the probe was ended first. */
 type Report = (refused: boolean) => void
 type End = () => void
 
-/**
- * Resolves to true only if both TCP and UDP are refused at the address, and to false as soon as one
- * is not. The code is kept short because it runs cold, right after a crash.
- */
-export function isRefused(address: Address, patience: Patience = {}): Promise<boolean> {
-  const { timeoutMs = probeTimeoutMs, maxPauseMs = Number.POSITIVE_INFINITY, signal } = patience
+/** Whether a connection is refused, and the port is free. This code runs cold, right after a crash. */
+export async function isRefused(address: Address, timeoutMs = probeTimeoutMs): Promise<boolean> {
   const target = parseAddress(address)
-  if (target === undefined || isIP(target.host) === 0) return Promise.resolve(false)
-  const { host, port } = target
-  return new Promise((resolve) => {
-    const ends: End[] = []
-    let refusals = 0
-    const report: Report = (refused) => {
-      if (refused && ++refusals < 2) return
-      clearTimeout(timer)
-      for (const end of ends) end()
-      resolve(refused)
-    }
-    const timer = setTimeout(report, timeoutMs, false)
-    signal?.addEventListener('abort', () => report(false), { once: true })
-    ends.push(probeTcp(host, port, report))
-    ends.push(probeUdp(host, port, maxPauseMs, report))
-  })
+  if (target === undefined || isIP(target.host) === 0) return false
+  const { promise, resolve } = Promise.withResolvers<boolean>()
+  const end = probeTcp(target.host, target.port, resolve)
+  const timer = setTimeout(resolve, timeoutMs, false)
+  const isClosed = await promise
+  clearTimeout(timer)
+  end()
+  return isClosed && (await isPortFree(address))
+}
+
+/** Confirms a refusal. Windows lets a socket bind a port that another has on all addresses. */
+export async function isPortFree(address: Address): Promise<boolean> {
+  const target = parseAddress(address)
+  if (target === undefined || process.platform === 'win32') return false
+  for (const pauseMs of bindPausesMs) {
+    if (await canBind(target.host, target.port)) return true
+    await delay(pauseMs, undefined, { ref: false })
+  }
+  return false
 }
 
 /**
@@ -100,47 +94,6 @@ function probeTcp(host: string, port: number, report: Report): End {
     })
   }
   ask()
-  return end
-}
-
-function probeUdp(host: string, port: number, maxPauseMs: number, report: Report): End {
-  const family = isIP(host) === 6 ? 6 : 4
-  const socket = createSocket({
-    type: family === 6 ? 'udp6' : 'udp4',
-    lookup: (name, _options, callback) => callback(null, name, family),
-  })
-  let isOver = false
-  let sending: NodeJS.Timeout | undefined
-  const end = () => {
-    if (isOver) return
-    isOver = true
-    clearTimeout(sending)
-    socket.close()
-  }
-  const answer = (refused: boolean) => {
-    if (isOver) return
-    end()
-    report(refused)
-  }
-  // A connected socket sees the refusal as an error on its next operation. The kernel closes a
-  // dying process's sockets one by one, so a datagram can be lost in a socket that is about to
-  // close. Resend after 1 ms, 2 ms, 4 ms and so on.
-  const send = (nextMs: number) => {
-    socket.send(new Uint8Array(1), (error) => {
-      if (error !== null && error !== undefined) answer(isRefusal(error))
-    })
-    sending = setTimeout(send, nextMs, Math.min(2 * nextMs, maxPauseMs))
-  }
-  socket.on('error', (error) => answer(isRefusal(error)))
-  // Any answer shows that a process is listening.
-  socket.on('message', () => answer(false))
-  const onConnect: (error?: Error) => void = (error) => {
-    if (isOver) return
-    // An error here comes from the local system and says nothing about the other side.
-    if (error === undefined) send(1)
-    else answer(false)
-  }
-  socket.connect(port, host, onConnect)
   return end
 }
 

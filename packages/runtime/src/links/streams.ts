@@ -16,7 +16,7 @@ import {
 } from '@quorate/kernel'
 import type { Authenticator } from '../auth/authenticator.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
-import { isOnThisMachine, isTrusted } from '../net/near.ts'
+import { isOnLoopback, isOnThisMachine } from '../net/this-machine.ts'
 import type { GossipPort } from '../pubsub/pubsub.ts'
 import { queueMicrotask } from '../time/real-time.ts'
 import { isRefused } from './crash-probe.ts'
@@ -34,8 +34,6 @@ const renewalMs = 1_000
 
 export interface OutboundOptions extends Pick<LinkOptions, 'protocol' | 'dial' | 'counters'> {
   readonly transport: Transport
-  /** Subnets whose refusals count as evidence, besides this machine's own addresses. */
-  readonly trustedSubnets?: readonly string[] | undefined
   readonly authenticator: Authenticator
   readonly clock: Clock
   readonly handle: (input: NetworkInput) => void
@@ -101,7 +99,7 @@ export class OutboundStreams implements Streams {
     const soon = (write: () => void) => this.#afterStep(write)
     const link = new Link({ ...this.#options, peer, address, target, soon, events: this.#events })
     this.#links.set(peer, link)
-    const mayBeNeeded = transport.showsCrash && !isTrusted(address, this.#options.trustedSubnets)
+    const mayBeNeeded = transport.showsCrash && !isOnLoopback(address)
     if (mayBeNeeded && isOnThisMachine(address)) this.#localLinks.add(link)
     void link.dial()
   }
@@ -183,12 +181,12 @@ export class OutboundStreams implements Streams {
   }
 
   /**
-   * Whether only the peer's own kernel can refuse at the address. A DHCP server may give the address
+   * Whether this machine's kernel had the peer's sockets. A DHCP server may give the address
    * of a running peer to another device, or to this machine. So an address of this machine counts
    * only if it already was one when the link was dialled.
    */
   #believesRefusal(peer: PeerId, address: Address): boolean {
-    if (isTrusted(address, this.#options.trustedSubnets)) return true
+    if (isOnLoopback(address)) return true
     return this.#localPeers.has(peer) && isOnThisMachine(address)
   }
 

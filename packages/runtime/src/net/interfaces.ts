@@ -1,8 +1,7 @@
 /**
  * Pure functions that choose, from the system's interface table, where to query by multicast and
  * where to announce. Multicast needs an explicit interface, because it does not follow routes. An
- * address is announced only where it is reachable: on the interface that has it. The same table
- * identifies hosts in local subnets, whose refusals count for the census of `'auto'`.
+ * address is announced only where it is reachable: on the interface that has it.
  */
 import { BlockList, isIP } from 'node:net'
 import type { NetworkInterfaceInfo } from 'node:os'
@@ -98,19 +97,6 @@ export function hasHost(table: InterfaceTable, host: string): boolean {
 /** Whether a packet with this source came from a neighbour on the interface. */
 export function isOnLink({ subnets }: ChosenInterface, from: string): boolean {
   return isInSubnets(subnets, from)
-}
-
-/**
- * Whether an address belongs to this machine or to a directly attached network. Reading the table
- * is slow, so it is read only when needed.
- */
-export function isNeighbour(host: string, table: () => InterfaceTable): boolean {
-  if (isLoopback(host)) return true
-  const infos = Object.values(table()).flatMap((infos = []) => infos)
-  return isInSubnets(
-    infos.map(({ cidr }) => cidr).filter((cidr) => cidr !== null),
-    host,
-  )
 }
 
 /** Returns an address of the first interface usable for multicast, or `host` if there is none. */

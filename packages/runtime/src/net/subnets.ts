@@ -1,18 +1,5 @@
 /** Subnets in CIDR notation, IPv4 and IPv6. */
 import { BlockList, isIP } from 'node:net'
-import { isPlainIp } from './addresses.ts'
-
-export const subnetRule = 'a subnet in CIDR notation, such as 10.244.0.0/16 or fd00:10::/64'
-
-/** Returns `address/bits`, or undefined if the text is not a subnet. A bare address is one host. */
-export function parseSubnet(text: unknown): string | undefined {
-  if (typeof text !== 'string') return undefined
-  const [, network = '', digits] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(text) ?? []
-  if (!isPlainIp(network)) return undefined
-  const maxBits = isIP(network) === 6 ? 128 : 32
-  const bits = digits === undefined ? maxBits : Number(digits)
-  return bits <= maxBits ? `${network}/${bits}` : undefined
-}
 
 /** Whether `host` is an IP address in one of the subnets. */
 export function isInSubnets(subnets: readonly string[], host: string): boolean {

@@ -68,7 +68,7 @@ describe('probing an address', function () {
     assert.deepEqual(await finalResult(a, b.ports.address), { result: 'absent', isClosed: true })
   })
 
-  it('reports a refusal to a replica only if datagrams are refused too', async () => {
+  it('reports a refusal to a replica only if the UDP port is free', async () => {
     const [a, b] = [await record({ list: { lagMs: 0 } }), await record()]
     const { address } = b.ports
     await b.ports.close()
@@ -76,7 +76,7 @@ describe('probing an address', function () {
     await once(socket.bind(Number(address.split(':')[1]), '127.0.0.1'), 'listening')
     const whileBound = await finalResult(a, address)
     await once(socket.close(), 'close')
-    assert.deepEqual(whileBound, { result: 'absent' })
+    assert.deepEqual(whileBound, { result: 'absent', isClosed: true })
     a.inputs.length = 0
     const probed = await finalResult(a, address)
     assert.ok(probed.result === 'absent' && probed.isRefused === true, JSON.stringify(probed))

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { createSocket, Socket } from 'node:dgram'
+import { createSocket } from 'node:dgram'
 import { syncBuiltinESMExports } from 'node:module'
 import { createServer } from 'node:net'
 import os from 'node:os'
@@ -61,7 +61,7 @@ describe('verify', function () {
     assert.equal(await verdict(a, b.ports.id, b.ports.address), true)
   })
 
-  it('is not refused where only one of TCP and UDP is', async () => {
+  it('is not refused while a socket has the TCP or the UDP port', async () => {
     const [a, b] = [await record(), await record()]
     const { address } = b.ports
     const port = Number(address.split(':')[1])
@@ -107,7 +107,7 @@ describe('verify', function () {
     })
     const port = Number(address.split(':')[1])
     await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve))
-    assert.equal(await isRefused(address, { timeoutMs: processTimeoutMs }), true)
+    assert.equal(await isRefused(address, processTimeoutMs), true)
   })
 
   it('proves nothing for an invalid address', async () => {
@@ -133,23 +133,22 @@ describe('verify', function () {
     }
   })
 
-  it('proves nothing, and does not throw, if the local system blocks UDP', async () => {
+  it('is not refused while a socket has the UDP port on all addresses', async () => {
     const a = await record()
-    const server = createServer()
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-    const { port } = server.address() as { port: number }
-    const { connect } = Socket.prototype
-    try {
-      // Simulate a firewall rule for UDP only. Node passes the error to the connect callback.
-      Socket.prototype.connect = (_port: number, ...rest: unknown[]) => {
-        const connected = rest.at(-1) as (error: Error) => void
-        setImmediate(connected, Object.assign(new Error('EACCES'), { code: 'EACCES' }))
-      }
-      assert.equal(await verdict(a, 'x', `127.0.0.1:${port}`), false)
-    } finally {
-      Socket.prototype.connect = connect
-      await new Promise((resolve) => server.close(resolve))
-    }
+    const socket = createSocket('udp4')
+    await new Promise<void>((resolve) => socket.bind(0, '0.0.0.0', resolve))
+    const refused = await verdict(a, 'x', `127.0.0.1:${socket.address().port}`)
+    socket.close()
+    assert.equal(refused, false)
+  })
+
+  it('lets a peer start on a port that another peer is checking', async () => {
+    const socket = createSocket('udp4')
+    await new Promise<void>((resolve) => socket.bind(0, '127.0.0.1', resolve))
+    const { port } = socket.address()
+    setTimeout(() => socket.close(), 100)
+    const { ports } = await record({ listen: { host: '127.0.0.1', port } })
+    assert.equal(ports.address, `127.0.0.1:${port}`)
   })
 
   it('answers each of many concurrent requests', async () => {

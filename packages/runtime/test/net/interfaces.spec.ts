@@ -7,7 +7,6 @@ import {
   chooseInterfaces,
   hasHost,
   type InterfaceTable,
-  isNeighbour,
   isOnLink,
   requireInterfaces,
   type Wanted,
@@ -165,23 +164,6 @@ describe('choice of interfaces, with an address to advertise', () => {
   it('announces nothing while the interface that had the address is down', () => {
     const { eth1: only } = table
     assert.deepEqual(names(choose('192.168.1.7', ['eth1'], { eth1: only })), ['eth1'])
-  })
-})
-
-describe('neighbours', () => {
-  it('are on this machine or on a directly attached network', () => {
-    const near = ['127.0.0.1', '::1', '127.3.3.3', '192.168.1.9', '10.9.77.1', 'fd00::9']
-    for (const host of near)
-      assert.ok(
-        isNeighbour(host, () => table),
-        host,
-      )
-    const far = ['192.168.2.9', '203.0.113.7', '10.8.0.1', 'fd01::9', 'fe81::1', 'nonsense', '']
-    for (const host of far) assert.ok(!isNeighbour(host, () => table), host)
-    assert.ok(
-      isNeighbour('::1', () => assert.fail('loopback needs no table')),
-      '::1',
-    )
   })
 })
 

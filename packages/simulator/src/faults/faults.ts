@@ -162,9 +162,13 @@ export class Faults {
   /** Cuts one peer off from all others: outbound, inbound or both. */
   #isolate(): void {
     const { world, peers } = this.#simulation
-    const { name, machine } = this.#victim()
-    const direction = world.pick(['in', 'out', 'both'])
+    const { name, machine, run } = this.#victim()
+    const direction = world.pick(['in', 'out', 'both', 'by a firewall that rejects'])
     this.#happened('isolate', () => `${name} ${direction}`)
+    if (direction === 'by a firewall that rejects' && run !== undefined) {
+      this.#simulation.links.resetFlows(run.process)
+      this.#simulation.lifelines.endAll(run.process, 'reset', 0, 'drained')
+    }
     const others = peers.map((peer) => peer.machine).filter((other) => other !== machine)
     this.#cut([
       ...(direction === 'in' ? [] : others.map((other): [number, number] => [machine, other])),

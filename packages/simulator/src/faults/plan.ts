@@ -63,9 +63,14 @@ export function hasExits(seed: number): boolean {
   return seed % 5 >= 3
 }
 
-/** Whether the peers have lifelines: in half of the seeds without a trusted subnet. */
+/** Whether the peers have lifelines: in half of the seeds. The others are like macOS, Bun or QUIC. */
 export function hasLifelines(seed: number): boolean {
-  return (seed + 1) % 5 <= 1 && seed % 30 >= 15
+  return seed % 30 >= 15
+}
+
+/** Whether a refusal can be crash evidence. */
+export function hasRefusals(plan: Plan): boolean {
+  return plan.isOneMachine || plan.auto?.kind === 'host'
 }
 
 /** Three seeds in thirteen have zones, in one of them unequal ones and a peer without. This draws nothing. */
@@ -131,11 +136,11 @@ export interface Plan {
   /** Whether processes may announce their exit, as with `releaseOnExit`. See `hasExits`. */
   readonly hasExits: boolean
   /**
-   * Whether the network is in the peers' `trustedSubnets`. Otherwise, as by default, only the census
-   * of `'auto'` believes another machine's refusals. False in two fifths of the seeds.
+   * Whether the system confirms the refusal of an ended peer, as on one machine. Each peer still has
+   * faults of its own. False in two fifths of the seeds.
    */
-  readonly isSubnetTrusted: boolean
-  /** Whether peers have `crashEvidence: 'lifelines'`, which the fault `middlebox` needs. */
+  readonly isOneMachine: boolean
+  /** Whether lifelines work, which the fault `middlebox` needs. */
   readonly hasLifelines: boolean
   /** Whether peers are behind gateways and declare it. Only scripted scenarios set this. */
   readonly isForwarded: boolean
@@ -210,7 +215,7 @@ const defaultPlan: Plan = {
   leftBehind: 0,
   endsAtOnce: false,
   hasExits: false,
-  isSubnetTrusted: true,
+  isOneMachine: true,
   hasLifelines: false,
   isForwarded: false,
   isOnLan: false,

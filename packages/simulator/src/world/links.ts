@@ -65,7 +65,7 @@ export interface LinkOptions {
    * @default 0
    */
   readonly leftBehind?: number | undefined
-  /** Whether a refusal is crash evidence, as on one machine or in `trustedSubnets`. @default true */
+  /** Whether a refusal is crash evidence, as on one machine. @default true */
   readonly trustsRefusals?: boolean
   /** Called for every frame sent on an open link. */
   readonly observe?: (from: SimulatedProcess, to: PeerId, frame: Uint8Array) => void
@@ -152,6 +152,13 @@ export class LinkNetwork {
   break(from: SimulatedProcess, peer: PeerId, by: 'remote' | 'local'): void {
     const link = this.#outbound.get(from)?.get(peer)
     if (link?.isOpen && !link.isDead) this.#end(link, by)
+  }
+
+  /** Resets the open links from and to a process, as a new firewall rule that rejects does. */
+  resetFlows(process: SimulatedProcess): void {
+    const outbound = this.#outbound.get(process)?.values() ?? []
+    for (const link of [...outbound, ...this.#linksTo(process)])
+      if (link.isOpen && !link.isDead) this.#end(link, 'remote')
   }
 
   /** Lets the kernel keep sending the data of all links that this process gives up or dies with. */
@@ -441,7 +448,7 @@ export class LinkNetwork {
       if (!this.#topology.carriesLinksBothWays(from.machine, machine)) {
         this.#world.after(verifyTimeoutMs, () => answer(false))
       } else if (!isRefused()) answer(false)
-      // TCP was refused, so now check that connected UDP is refused too.
+      // TCP was refused, so the system is now asked whether the port is free.
       else this.#world.after(rtt(), () => answer(isRefused() && this.#isNear(from, machine)))
     })
   }

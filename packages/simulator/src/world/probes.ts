@@ -12,16 +12,9 @@ import type { World } from './world.ts'
 /** How often a running probe checks its address. */
 const checkEveryMs = 20
 
-/** Linux refuses a burst of datagrams from another host, and then one a second. */
-const refusalBurst = 6
-const refusalEveryMs = 1_000
-/** How long the real prober waits for that. */
-const refusalTimeoutMs = 1_500
-
 interface Probe {
   readonly address: Address
   readonly connectTimeoutMs: number
-  readonly startedAt: number
   /** When the probe started, or when the host was last reachable. */
   reachedAt: number
   isAccepted: boolean
@@ -33,15 +26,12 @@ export class SimulatedProber implements Prober {
   readonly #topology: Topology
   readonly #process: SimulatedProcess
   readonly #probes = new Map<Address, Probe>()
-  /** For each machine, when it may next refuse a datagram from this process. */
-  readonly #refusesAt = new Map<number, number>()
-  readonly #hasRateLimit: boolean
-  /** False with lifelines, which trust no refusal of another machine. */
-  trustsRefusals = true
+  /** Whether the addresses are on the prober's machine, which can confirm their refusals. */
+  readonly #isOneMachine: boolean
   #handle: Handle | undefined
 
-  constructor(world: World, topology: Topology, process: SimulatedProcess, hasRateLimit: boolean) {
-    this.#hasRateLimit = hasRateLimit
+  constructor(world: World, topology: Topology, process: SimulatedProcess, isOneMachine: boolean) {
+    this.#isOneMachine = isOneMachine
     this.#world = world
     this.#topology = topology
     this.#process = process
@@ -54,7 +44,7 @@ export class SimulatedProber implements Prober {
   start(address: Address, connectTimeoutMs: number): void {
     if (this.#probes.has(address)) return
     const { now } = this.#world
-    const probe = { address, connectTimeoutMs, startedAt: now, reachedAt: now, isAccepted: false }
+    const probe = { address, connectTimeoutMs, reachedAt: now, isAccepted: false }
     this.#probes.set(address, probe)
     this.#process.probed++
     this.#world.after(checkEveryMs, () => this.#check(probe))
@@ -82,24 +72,11 @@ export class SimulatedProber implements Prober {
     }
     probe.reachedAt = now
     const listener = topology.at(probe.address)
-    if (listener === undefined) {
-      const refusal = this.#refusalOf(probe, to)
-      return refusal?.result === 'absent' ? { ...refusal, isClosed: true } : refusal
-    }
+    if (listener === undefined)
+      return { result: 'absent', isClosed: true, isRefused: this.#isOneMachine }
     if (listener.isPaused) return { result: 'silent' }
     const isOurs = listener.cluster === this.#process.cluster
     return isOurs ? { result: 'peer', id: listener.id } : { result: 'foreign' }
-  }
-
-  #refusalOf({ startedAt }: Probe, machine: number): ProbeResult | undefined {
-    if (!this.trustsRefusals) return { result: 'absent' }
-    const { now } = this.#world
-    const burstAt = now - (refusalBurst - 1) * refusalEveryMs
-    const at = Math.max(this.#refusesAt.get(machine) ?? burstAt, burstAt)
-    if (this.#hasRateLimit && at > now)
-      return now - startedAt < refusalTimeoutMs ? undefined : { result: 'absent' }
-    this.#refusesAt.set(machine, at + refusalEveryMs)
-    return { result: 'absent', isRefused: true, refusedAfterMs: now - startedAt }
   }
 
   #report(probe: Probe, result: ProbeResult): void {

@@ -36,6 +36,8 @@ const firewall = `
 add table ip firewall
 add set ip firewall refused { type ipv4_addr; }
 add chain ip firewall input { type filter hook input priority 0; }
+add rule ip firewall input iif lo tcp flags & rst == rst accept
+add rule ip firewall input iif lo ip protocol icmp accept
 add rule ip firewall input ip saddr @refused meta l4proto tcp reject with tcp reset
 add rule ip firewall input ip saddr @refused reject with icmp port-unreachable
 `

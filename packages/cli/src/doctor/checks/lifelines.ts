@@ -1,4 +1,4 @@
-/** Checks that lifelines would free the locks of every peer at once, if any peer has that option. */
+/** Checks that lifelines would free the locks of every peer at once, if any peer asks for them. */
 import { lifelineReasons } from '@quorate/cluster'
 import { majority } from '@quorate/kernel'
 import type { Examination, Examined } from '../examination.ts'
@@ -21,7 +21,9 @@ const remedies: Record<keyof typeof lifelineReasons, string> = {
 
 export function checkLifelines(examination: Examination): Finding[] {
   const services = examination.peers.filter(({ isCommand }) => !isCommand)
-  if (services.every(({ tags }) => tags.lifelines === undefined)) return []
+  const asks = ({ tags, report }: Examined) =>
+    tags.lifelines && report && !report.areLifelinesOptional
+  if (!services.some(asks)) return []
   const unexplained = services.filter((one) => !lacksMissingVoter(one, examination))
   return [...Map.groupBy(unexplained, ({ tags }) => tags.lifelines ?? 'off')].flatMap(
     ([state, some]): Finding[] => {

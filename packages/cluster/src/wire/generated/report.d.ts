@@ -34,6 +34,7 @@ export interface Report {
     expect: number;
     risks: Risk[];
     machine: string;
+    areLifelinesOptional: boolean;
 }
 export declare namespace Report {
     const codec: () => Codec<Report, Partial<Report>>;

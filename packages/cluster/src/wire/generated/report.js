@@ -154,6 +154,10 @@ export var Report;
                     w.uint32(586);
                     w.string(obj.machine);
                 }
+                if ((obj.areLifelinesOptional != null && obj.areLifelinesOptional !== false)) {
+                    w.uint32(680);
+                    w.bool(obj.areLifelinesOptional);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -185,7 +189,8 @@ export var Report;
                     zone: '',
                     expect: 0,
                     risks: [],
-                    machine: ''
+                    machine: '',
+                    areLifelinesOptional: false
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -353,6 +358,10 @@ export var Report;
                         }
                         case 73: {
                             obj.machine = reader.string();
+                            break;
+                        }
+                        case 85: {
+                            obj.areLifelinesOptional = reader.bool();
                             break;
                         }
                         default: {

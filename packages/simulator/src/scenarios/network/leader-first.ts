@@ -28,7 +28,7 @@ export const joinerKilledWithLock: Scenario = {
   name: 'a joiner that is killed as soon as it has a lock loses it at once',
   run: (begin) => {
     for (const hasLifelines of [false, true]) {
-      const { script, leader } = running(begin, { hasLifelines, isSubnetTrusted: !hasLifelines })
+      const { script, leader } = running(begin, { hasLifelines, isOneMachine: !hasLifelines })
       const joiner = joined(script)
       script.check(script.done(script.lock(joiner, path), 100).result?.ok === true, 'it has it')
       script.crash(joiner)
@@ -79,7 +79,7 @@ export const joinerWithoutLeader: Scenario = {
 export const joinerBesideMissingVoter: Scenario = {
   name: 'a joiner dials all voters if the leader misses one',
   run: (begin) => {
-    const { script, leader, others } = running(begin, { isSubnetTrusted: false })
+    const { script, leader, others } = running(begin, { isOneMachine: false })
     const [dead, live] = others
     script.crash(dead)
     script.until('the tag is withdrawn', () => !seesTag(script, live, leader), 300)

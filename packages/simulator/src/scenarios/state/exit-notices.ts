@@ -38,7 +38,7 @@ function writerExits(role: 'leader' | 'follower' | 'learner'): Scenario {
   return {
     name: `the lock of a ${role} that exits while writing is free as soon as its links close`,
     run: (begin) => {
-      const script = begin({ isSubnetTrusted: false })
+      const script = begin({ isOneMachine: false })
       const { leader, others } = script.bootstrap()
       const [follower, next] = others
       const holder = role === 'learner' ? script.startTwoLearners()[0] : { leader, follower }[role]
@@ -64,7 +64,7 @@ export const writersExit: readonly Scenario[] = (['leader', 'follower', 'learner
 export const linksBreakAfterNotice: Scenario = {
   name: 'links that break after an exit notice free no lock',
   run: (begin) => {
-    const script = begin({ isSubnetTrusted: false })
+    const script = begin({ isOneMachine: false })
     const { leader, others } = script.bootstrap()
     const [holder, next] = others
     takeLock(script, holder)

@@ -6,7 +6,7 @@ import type { Script, Setting } from '../script.ts'
 
 const path = '/lock'
 const maxTakeoverMs = 100
-const withLifelines = { hasLifelines: true, isSubnetTrusted: false } as const
+const withLifelines = { hasLifelines: true, isOneMachine: false } as const
 const roles = ['leader', 'follower', 'learner'] as const
 type Role = (typeof roles)[number]
 
@@ -27,6 +27,40 @@ export const killedHolders: readonly Scenario[] = roles.map((role) => ({
     }
   },
 }))
+
+export const killedOnOneMachine: Scenario = {
+  name: 'on one machine, lifelines delay neither the refusal nor the death of a killed peer',
+  run: (begin) => {
+    for (const role of roles) {
+      const { script, holder, next } = withHolder(begin, role, { isOneMachine: true })
+      script.crash(holder)
+      const isDead = () => script.of(next).membership.get(holder.id)?.status === 'dead'
+      script.until('the lock is free', () => !isLocked(script, next), maxTakeoverMs)
+      script.until('its death is known', isDead, maxTakeoverMs)
+      script.check(script.of(next).hasCrashed(holder.id), 'a recovery has its evidence')
+    }
+  },
+}
+
+export const rejectingFirewall: Scenario = {
+  name: 'a firewall that rejects frees no lock of a live holder',
+  run: (begin) => {
+    for (const hasLifelines of [true, false]) {
+      const script = begin({ hasLifelines })
+      const { leader, others } = script.bootstrap()
+      const [holder] = others
+      if (hasLifelines) awaitWatchers(script, holder)
+      takeLock(script, holder)
+      const { process } = script.runOf(holder)
+      script.isolate(holder)
+      script.simulation.links.resetFlows(process)
+      script.simulation.lifelines.endAll(process, 'reset', 0, 'drained')
+      script.run(3_000)
+      script.check(isLocked(script, leader), 'the lock waits for the session timeout')
+      script.conclude()
+    }
+  },
+}
 
 export const killedBesideOneVoter: Scenario = {
   name: 'the only voter frees the lock of a killed learner by its lifelines',
