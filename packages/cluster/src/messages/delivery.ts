@@ -1,5 +1,5 @@
 /** Decides which of the application's handlers get a batch, or the notice of a loss. */
-import type { Instant, PeerId } from '@quorate/kernel'
+import { type Instant, type PeerId, slewBoundOf } from '@quorate/kernel'
 import { type Audience, messageBits } from '../contract/messages.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { Piece } from '../wire/generated/messages.js'
@@ -88,6 +88,6 @@ export class Delivery {
 
   /** Whether a piece of this age is from after `since`. The time on the way only makes it seem younger. */
   #isAfter(since: Instant, ageMs: number, now: Instant): boolean {
-    return now - (ageMs - 1) * (1 - 2 * this.#parts.timing.driftBound) >= since
+    return now - (ageMs - 1) * (1 - 2 * slewBoundOf(this.#parts.timing.driftBound)) >= since
   }
 }

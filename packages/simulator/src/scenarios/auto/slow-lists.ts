@@ -10,7 +10,7 @@ export const removedBehindSlowList: Scenario = {
     const stage = new Stage(begin, { replicas: 1, lagMs: 0 })
     const { script, list, replicas } = stage
     const [old] = replicas as [SimulatedPeer]
-    list.delayMs = 2_500
+    list.delayMs = 2_200
     script.run(10_000)
     stage.delist(old)
     const next = stage.run.orchestrator.add()
