@@ -9,8 +9,8 @@
 import type { Clock, Instant } from '@quorate/kernel'
 import { detached } from '../async/async-context.ts'
 import type { RealTime } from '../async/real-time.ts'
+import type { DueClock } from '../jobs/due-clock.ts'
 import type { ClockAnswer, OffsetRange } from './clock-poll.ts'
-import type { DueClock } from './due-clock.ts'
 
 /** A wall clock this close to the majority's is used as it is. */
 const toleranceMs = 1_000

@@ -1,6 +1,6 @@
 import type { RealTime } from '../async/real-time.ts'
-import type { DueClock } from '../clocks/due-clock.ts'
 import type { Logger } from '../reporting/logger.ts'
+import type { DueClock } from './due-clock.ts'
 import type { JobHazards } from './job-hazards.ts'
 
 /**

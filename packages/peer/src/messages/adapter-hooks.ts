@@ -1,9 +1,8 @@
 /** What the Socket.IO adapter needs beyond the public `peer.messages`. */
-import type { MessagesNotice } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 
 /** This peer was away or has been taken for failed, or a member's process has certainly ended. */
-export type Sign = Extract<MessagesNotice, { type: 'sign' }>['sign']
+export type Sign = { type: 'stalled' | 'cut-off'; awayMs: number } | { type: 'accused' | 'ended' }
 
 export interface AdapterHooks {
   /** They are called ahead of the messages that wait. */
