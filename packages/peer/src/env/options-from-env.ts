@@ -67,8 +67,8 @@ interface Use {
 
 /**
  * Reads the variables of `quorate serve`, such as `QUORATE_LISTEN` and `QUORATE_SECRET_FILE`, and
- * returns only the options whose variables are set. Spread the result last, as in
- * `createPeer({ cluster: 'orders', ...optionsFromEnv(process.env, { required: true }) })`. An unknown
+ * returns only the options whose variables are set. Spread the result last. It then replaces whole
+ * options of the code, also `cluster`, so prefer `runAs`, which merges and checks them. An unknown
  * `QUORATE_` name causes a process warning, as does a value such as `${NAME}`.
  * See docs/reference/options.md.
  *
