@@ -66,12 +66,11 @@ export {
   voteValue,
 } from './ports/storage.ts'
 export type { Position } from './position.ts'
-export { majority, majorityValue, type Tally, tally } from './quorum.ts'
+export { majority, type Tally, tally } from './quorum.ts'
 export { integerBelow, type Random, seededRandom, shuffled } from './random.ts'
 export { RepeatedRequests } from './repeated-requests.ts'
 export { mayHoldSecret, notShown, shownOfUnknown, withoutSecrets } from './secrecy.ts'
 export { assumedBytesPerMs, minWindowBytes, SendWindow } from './send-window.ts'
-/** @internal */
 export {
   datacenterTiming,
   economyTiming,

@@ -25,15 +25,3 @@ export function tally(answers: ReadonlyMap<PeerId, boolean>, voters: readonly Pe
   if (granted >= needed) return 'won'
   return voters.length - refused < needed ? 'lost' : 'pending'
 }
-
-/**
- * The highest value that a majority of the voters has reached. A missing value counts as `none`.
- */
-export function majorityValue(
-  values: ReadonlyMap<PeerId, number>,
-  voters: readonly PeerId[],
-  none: number,
-): number {
-  const reached = voters.map((voter) => values.get(voter) ?? none).sort((a, b) => b - a)
-  return reached[majority(voters.length) - 1] ?? none
-}

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
-import { majority, majorityValue, tally } from '../src/index.ts'
+import { majority, tally } from '../src/index.ts'
 
 const voters = ['a', 'b', 'c', 'd', 'e']
 
@@ -23,17 +22,5 @@ describe('quorum', () => {
     for (const [text, expected] of cases) {
       assert.equal(tally(answers(text) as Map<string, boolean>, voters), expected, text)
     }
-  })
-
-  it('the majority value is the highest one that a majority has reached', () => {
-    fc.assert(
-      fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 9 }), (reached) => {
-        const names = reached.map((_, i) => `v${i}`)
-        const value = majorityValue(new Map(reached.map((v, i) => [`v${i}`, v])), names, -1)
-        const holders = (least: number) => reached.filter((v) => v >= least).length
-        assert.ok(holders(value) >= majority(reached.length))
-        assert.ok(holders(value + 1) < majority(reached.length))
-      }),
-    )
   })
 })

@@ -37,6 +37,7 @@ const binaries = ['classic-level', '@chainsafe/libp2p-quic', 'socket.io-adapter'
  */
 const copyable = [
   'runtime/src/storage/sync-file.ts',
+  'cluster/src/reports/release.ts',
   'kernel/src/',
   'replicated-state/src/limits.ts',
   'replicated-state/src/kv/operation.ts',

@@ -19,8 +19,8 @@ const plainFields = [
   'lifelines',
 ] as const
 
-/** The part of a `ClusterView` that can be cloned and compared. */
-export interface PlainView extends Pick<Cluster, (typeof plainFields)[number]> {
+/** The part of a `ClusterView` that can be cloned and compared. The declarations lack internal getters. */
+export interface PlainView extends Pick<Cluster, (typeof plainFields)[number] & keyof Cluster> {
   readonly election: Pick<Cluster['election'], 'term' | 'leader' | 'role'>
 }
 
