@@ -5,6 +5,7 @@
 import { datacenterTiming, lanTiming, type Timing } from '@quorate/kernel'
 import { Stage } from '../../auto/stage.ts'
 import type { SimulatedPeer } from '../../peer.ts'
+import { Messaging } from '../../workload/messaging.ts'
 import { chronySlew } from '../../world/clock.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
@@ -67,6 +68,23 @@ export const slewsCostNothing: Scenario = {
     }
     script.check(holdings() === before, 'the term and the sessions are the same')
     script.conclude()
+  },
+}
+
+/** The sender's fast clock makes a kept broadcast seem older than the receiver's handler (D1). */
+export const slewedBroadcast: Scenario = {
+  name: 'a slew hides no broadcast from a new handler',
+  run: (begin) => {
+    const script = begin({ linkBreakMs: 60_000 })
+    const [sender, receiver] = script.bootstrap().others
+    const messaging = new Messaging(script.simulation)
+    isolateWithSlowClock(script, receiver)
+    messaging.take(script.runOf(receiver))
+    script.run(20)
+    messaging.send(script.runOf(sender), undefined)
+    script.run(1_500)
+    script.conclude()
+    script.check(script.marks('app-message') === 1, 'the broadcast arrives')
   },
 }
 
