@@ -87,10 +87,12 @@ export class ListGuard implements Guard {
 }
 
 function entriesOf({ seeds = [], addresses, pending = 0 }: ListReading): ListEntry[] {
-  const ofSeeds = new Set(seeds.flatMap((seed) => seed.addresses))
+  // A sole seed with several addresses stands for several peers, as a name in `dns` does.
+  const machines = seeds.filter((seed) => seeds.length > 1 || seed.addresses.length < 2)
+  const ofSeeds = new Set(machines.flatMap((seed) => seed.addresses))
   const others = addresses.filter((address) => !ofSeeds.has(address))
   return [
-    ...seeds,
+    ...machines,
     ...others.map((address) => ({ name: address, addresses: [address] })),
     ...Array.from({ length: pending }, () => ({ name: 'one without an address', addresses: [] })),
   ]
