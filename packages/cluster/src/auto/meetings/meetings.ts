@@ -35,7 +35,7 @@ import type { Listing } from '../listing.ts'
 import { isObserver, liveMembers } from '../replica.ts'
 import { ForeignVolume } from './foreign-volume.ts'
 import { OperatorChoice } from './operator-choice.ts'
-import type { Circumstances } from './precedence.ts'
+import { type Circumstances, probationMs } from './precedence.ts'
 import { type OwnSide, Rivals, type Verdict } from './rivals.ts'
 
 /** How many members of other clusters are polled, besides the known rivals. */
@@ -68,6 +68,8 @@ export class Meetings {
   #reported: string | undefined
   /** The first epoch of this peer's cluster, if that has lost while it was young. Otherwise 0. */
   #lostEpoch: number
+  /** Since when that cluster has worked without meeting another. */
+  #aloneSince: Instant | undefined
 
   constructor(options: MeetingsOptions) {
     const { parts, listing, census } = options
@@ -109,8 +111,10 @@ export class Meetings {
     if (rivals.isEmpty && this.#foreign.length === 0 && wait === undefined) {
       if (this.hasMet && state.session !== undefined) this.clear()
       this.verdict = undefined
+      if (this.#lostEpoch > 0) this.#outliveLoss(now)
       return
     }
+    this.#aloneSince = undefined
     this.hasMet = true
     rivals.prune(now - safetyPeriodOf(timing), (at) => !this.#mayLapse(at))
     census?.examine(new Set([...this.#foreign, ...rivals.addresses]), now)
@@ -118,6 +122,13 @@ export class Meetings {
     this.verdict = rivals.judge(own, promiseMsOf(timing)) ?? wait
     if (this.verdict?.isYoung) this.#setLost(own.status.firstEpoch)
     if (this.verdict?.joins === false) this.#report(own.status.cluster?.id ?? '', this.verdict)
+  }
+
+  /** Applications rely on a loser that has gone on alone, so a return of the older data must not stop it. */
+  #outliveLoss(now: Instant): void {
+    const isWorking = this.#options.parts.state.session !== undefined
+    this.#aloneSince = isWorking ? (this.#aloneSince ?? now) : undefined
+    if (now - (this.#aloneSince ?? now) >= probationMs) this.#setLost(0)
   }
 
   #setLost(firstEpoch: number): void {

@@ -260,3 +260,32 @@ export const youngLoserWaitsLong: Scenario = {
     script.check(script.of(old).clusterId === clusterId, 'both are in the younger cluster')
   },
 }
+
+export const youngLoserOutlivesWinner: Scenario = {
+  name: 'a young loser that has worked for ten minutes without the older cluster wins when that returns',
+  run: (begin) => {
+    const stage = new Stage(begin, { replicas: 1, store: 'durable' })
+    const { script, run } = stage
+    const [old] = stage.replicas as [SimulatedPeer]
+    const retire = () => {
+      powerOff(old)
+      stage.delist(old)
+    }
+    const bringBack = () => {
+      stage.relist(old)
+      script.run(3_000)
+      old.start()
+    }
+    retire()
+    const young = run.orchestrator.add()
+    script.until('it leads', () => stage.leads(young), 30_000)
+    script.run(3_000)
+    bringBack()
+    stage.expectStopped([young], [old])
+    retire()
+    script.until('it leads again', () => stage.leads(young), 60_000)
+    script.run(680_000)
+    bringBack()
+    stage.expectStopped([old], [young])
+  },
+}
