@@ -39,7 +39,7 @@ function replicaReason(member: AutoMember, replica: Replica): string | undefined
   }
   if (silent.length > 0) return silenceReason(silent, listing)
   if (search?.lackingSeeds?.length)
-    return `a new cluster needs a majority of discovery.seeds, and these have no usable address or no running replica: ${named(search.lackingSeeds)}; start those replicas, and check that their names resolve on this machine`
+    return `a new cluster needs a majority of the replicas in \`discovery\`, and these have no usable address or no running replica: ${named(search.lackingSeeds)}; start those replicas, and check that their names resolve on this machine`
   if (search?.ahead !== undefined)
     return `the majority is lost, and the replica at ${search.ahead} has newer data than this one but cannot recover the cluster; fix what that replica warns about, or stop it and remove it from the list to give up the writes that only it has`
   if (hasLog && member.isIdle)

@@ -33,7 +33,10 @@ export interface ListReading {
   /** The value that was passed to `read`. */
   readonly startedAt: Instant
   readonly addresses: readonly Address[]
-  /** The distinct `discovery.seeds`. A first start needs a majority of them. */
+  /**
+   * The distinct `discovery.seeds`, and the entries of `file` and `resolve` while one of those has no
+   * address. A first start needs a majority of them.
+   */
   readonly seeds?: readonly ListEntry[] | undefined
   /** The live peers that are not replicas, such as observers. Only the list of a host knows them. */
   readonly joiners?: readonly Address[]

@@ -5,11 +5,10 @@ import type { PodList, PodReading } from './pod-list.ts'
 /** Rejects if either reading does, because a list with a gap could hide a replica. */
 export async function withPods(
   pods: PodList | undefined,
-  others: Promise<Pick<ListReading, 'addresses' | 'seeds' | 'pending'>>,
+  others: Promise<Pick<ListReading, 'addresses' | 'seeds'>>,
 ): Promise<Pick<ListReading, keyof PodReading | 'seeds'>> {
   const [listed, reading] = await Promise.all([others, pods?.read()])
   if (reading === undefined) return listed
   const addresses = [...new Set([...reading.addresses, ...listed.addresses])]
-  const pending = (reading.pending ?? 0) + (listed.pending ?? 0)
-  return { ...listed, ...reading, addresses, pending }
+  return { ...listed, ...reading, addresses }
 }

@@ -31,7 +31,7 @@ export interface ExternalListOptions {
   readonly onName?: () => void
 }
 
-export type ExternalReading = Pick<ListReading, 'addresses' | 'seeds' | 'pending'>
+export type ExternalReading = Pick<ListReading, 'addresses' | 'seeds'>
 
 export async function readExternalList(options: ExternalListOptions): Promise<ExternalReading> {
   const { sources, address, closed } = options
@@ -46,11 +46,13 @@ export async function readExternalList(options: ExternalListOptions): Promise<Ex
   const seeds = distinct(entriesOf('seeds'))
   // Beside another source, a seed for this replica alone says nothing about the number of replicas.
   const areIdle = seeds.length === 0 || (!hasOnlySeeds(sources) && areOnlyOwn(seeds, address))
-  // A name in `dns` stands for any number of replicas, and these stand for one each.
-  const absent = distinct(entriesOf('file', 'resolve')).filter(
+  // A name in `dns` stands for any number of replicas. These stand for one each, as seeds do.
+  const others = entriesOf('file', 'resolve')
+  const hasShrunk = others.some(
     ({ name, addresses }) => addresses.length === 0 && parseHostName(name) !== undefined,
   )
-  return { addresses: [...new Set(all)], pending: absent.length, ...(!areIdle && { seeds }) }
+  const counted = distinct([...(areIdle ? [] : seeds), ...(hasShrunk ? others : [])])
+  return { addresses: [...new Set(all)], ...(counted.length > 0 && { seeds: counted }) }
 }
 
 /** Whether the seeds name this replica and nothing else. */

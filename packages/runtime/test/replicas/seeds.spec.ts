@@ -62,9 +62,14 @@ describe('the seeds in a reading', () => {
     )
   })
 
-  it('differ from the names of a function, which count as pending, and from dns', async () => {
-    const resolve = () => [own, 'gone.test:7']
-    assert.equal((await read({ resolve, dns: [parseDnsName('none.test:7')] })).pending, 1)
+  it('include the list of a function while one of its names has no address, but not dns', async () => {
+    const dns = [parseDnsName('none.test:7')]
+    const { seeds } = await read({ resolve: () => ['debian.test:7', 'gone.test:7'], dns })
+    assert.deepEqual(
+      seeds.map((one) => one.addresses),
+      [[own], []],
+    )
+    assert.equal((await read({ resolve: () => [own, 'other.test:7'], dns })).seeds, undefined)
   })
 })
 
