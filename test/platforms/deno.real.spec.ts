@@ -23,7 +23,6 @@ describe('on Deno', function () {
     assert.equal(system.versions.deno, versions.deno)
   })
 
-  // Deno does not connect a UDP socket in the kernel, so the crash probe sees no refusal of UDP.
   itMovesALock(platform, 'by crash evidence')
   itRestartsFromDisk(platform)
   itUsesAWorker(platform)
