@@ -272,12 +272,12 @@ describe('relay', () => {
   })
 })
 
-describe('the search for a relay, with slow heartbeats', () => {
-  it('dials no other member before the linked peers have had time to answer', () => {
+describe('the search for a relay', () => {
+  function firstTries(timing) {
     let now = 0
     const [probes, dials] = [[], []]
     const relay = new Relay({
-      timing: economyTiming,
+      timing,
       bootCounter: 1,
       links: { wanted: new Set(['leader', 'voter']), isOpen: (peer) => peer === 'voter' },
       isAlive: () => true,
@@ -288,7 +288,16 @@ describe('the search for a relay, with slow heartbeats', () => {
       mark() {},
       onReachability() {},
     })
-    for (; now < 3_000; now += 250) relay.tick(now)
-    assert.deepEqual([probes[0], dials[0]], [1_000, 1_500])
+    for (; now < 3_000; now += 50) relay.tick(now)
+    return { probedAt: probes[0], dialledAt: dials[0] }
+  }
+
+  it('dials no other member before the linked peers have had time to answer', () => {
+    const { probedAt, dialledAt } = firstTries(lanTiming)
+    assert.ok(dialledAt - probedAt >= 500, `probed at ${probedAt}, dialled at ${dialledAt}`)
+  })
+
+  it('tries all members at once with slow heartbeats, or the session would end first', () => {
+    assert.deepEqual(firstTries(economyTiming), { probedAt: 1_000, dialledAt: 1_000 })
   })
 })

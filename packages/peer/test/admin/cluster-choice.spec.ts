@@ -115,7 +115,7 @@ describe('keeping a cluster', () => {
     assert.equal(timers.size, 0)
     await assert.rejects(keeping, {
       data: { reason: 'peers-remain', cluster: kept, peers: ['id of three'] },
-      message: new RegExp(`: three \\(in ${other}\\).*0\\.2\\.0 or with bootstrap\\.expect`),
+      message: new RegExp(`: three \\(in ${other}\\).*with bootstrap\\.expect`),
     })
   })
 

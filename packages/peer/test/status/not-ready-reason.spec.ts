@@ -48,6 +48,7 @@ function text(
     state: { configuration: undefined },
     clusterId: undefined,
     missingVoters: [],
+    voterHints: [],
     unansweredAddresses: [],
     waitReason: undefined,
     ...say,

@@ -22,6 +22,7 @@ async function deploy(size, changesOf = () => ({}), voters = size) {
   cluster.settingsOf = (member) => ({
     setUp: {
       accepted: [],
+      isDeployed: true,
       isReplica: true,
       lacksHandler: () => false,
       readMachine: async () => member.name,

@@ -103,6 +103,8 @@ describe('the items of a queue', function () {
     const { state } = q.peer(0)
     const { signal } = new AbortController()
     const values = Array.from({ length: 200 }, (_, i) => `${i}`)
+    // The first write of a cluster has a revision that comes from the clock.
+    await q.peer(0).state.text.set('/first', '')
     const before = state.cursor.revision
     await Promise.all(values.map((value, i) => q.at(0).put(value, i % 70 === 5 ? { signal } : {})))
     assert.ok(state.cursor.revision - before <= 10, `${state.cursor.revision - before} writes`)

@@ -13,6 +13,8 @@ describe('concurrent puts', function () {
 
   it('need no more writes with a signal or a capacity than without', async () => {
     await using q = await Queues.start()
+    // The first write of a cluster has a revision that comes from the clock.
+    await q.peer(1).state.text.set('/first', '')
     const { state } = q.peer(1)
     const writesOf = async (name: string, capacity: number | undefined, hasSignal: boolean) => {
       const jobs = queue(q.peer(1), name, { capacity }).text

@@ -100,7 +100,7 @@ const loadedWith: readonly (readonly [entry: RegExp, specifier: string])[] = [
   [/packages.(cli|dashboard|gateway|metrics|socket-io|testing).src.index\.ts$/, '@quorate/peer'],
   [/quorate.src.(membership|election|replicated-state|kernel).index\.ts$/, '@quorate/cluster'],
   [/peer.src.host.gateway.server\.ts$/, '../../index.ts'],
-  [/runtime.src.open-socket-ports\.ts$/, join(runtime, 'index.ts')],
+  [/(runtime.src.open-socket-ports\.ts|encoding-lite\.js)$/, join(runtime, 'index.ts')],
   [/runtime.src.*\b(open-disk|pubsub|lan-discovery)\.ts$/, join(runtime, 'open-socket-ports.ts')],
 ]
 

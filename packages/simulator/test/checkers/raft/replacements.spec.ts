@@ -23,9 +23,9 @@ function reportsIfRemovedAfter(afterMs) {
 }
 
 describe('the checker of V5', () => {
-  it("counts six safety periods on the leader's clock, which may be 2% fast", () => {
-    assert.deepEqual(reportsIfRemovedAfter(29_420), [])
-    assert.deepEqual(reportsIfRemovedAfter(29_400), [
+  it("counts six safety periods on the leader's clock, which chrony may make 8.3% fast", () => {
+    assert.deepEqual(reportsIfRemovedAfter(27_700), [])
+    assert.deepEqual(reportsIfRemovedAfter(27_680), [
       'a voter has lost its vote within six safety periods',
     ])
   })
