@@ -159,7 +159,7 @@ describe('examples/service', function () {
   it('a container without its variables refuses to start', async () => {
     const replica = start({ program: imageProgram(), env: imageEnv() })
     assert.deepEqual(await replica.ends(), { code: 1, signal: null }, replica.output)
-    assert.match(replica.output, /QUORATE_LISTEN must be/)
+    assert.match(replica.output, /needs a host.*QUORATE_LISTEN=/s)
   })
 
   it('a pod that waits for the others is live but not ready, and exits on SIGTERM', async () => {

@@ -1,7 +1,5 @@
 /** What the runtime's ports make of the API server's pods. */
 import assert from 'node:assert/strict'
-import { createSocket } from 'node:dgram'
-import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import type { ServerResponse } from 'node:http'
 import { join } from 'node:path'
@@ -21,6 +19,7 @@ describe('the list of pods', function () {
   let ports: RuntimePorts
   afterEach(() => ports.close())
   const api = mockApiForEach()
+  let cluster: string
   let port: number
   let readings: ListReading[]
   let discovered: string[]
@@ -28,6 +27,7 @@ describe('the list of pods', function () {
 
   async function open(kubernetes: Partial<Kubernetes> = {}, more: Partial<PortsOptions> = {}) {
     ;[readings, discovered, warnings] = [[], [], []]
+    cluster = uniqueCluster('pods')
     port = await freePort()
     const source = {
       selector: 'app=orders',
@@ -35,7 +35,7 @@ describe('the list of pods', function () {
       ...kubernetes,
     }
     ports = await openPorts({
-      cluster: uniqueCluster('pods'),
+      cluster,
       listen: { host: '127.0.0.1', port },
       gossip: false,
       list: { lagMs: 0 },
@@ -181,10 +181,12 @@ describe('the list of pods', function () {
     /** Sends a datagram from this host and the peers' port, as a peer does. */
     async function answerFrom(host: string): Promise<void> {
       const before = ports.counters.datagramsIn
-      await using socket = createSocket('udp4')
-      await once(socket.bind(port, host), 'listening')
-      socket.send('hello', port, '127.0.0.1')
-      await until('the datagram arrives', () => ports.counters.datagramsIn > before)
+      const discovery = { lan: false, seeds: [] }
+      const sender = await openPorts({ cluster, listen: { host, port }, gossip: false, discovery })
+      sender.datagrams.send(ports.address, Buffer.from('hello'))
+      await until('the datagram arrives', () => ports.counters.datagramsIn > before).finally(() =>
+        sender.close(),
+      )
     }
 
     beforeEach(() => open())
