@@ -6,6 +6,30 @@
  * in `processWide`, where every copy finds the same one.
  */
 /** @internal */
+
+/** @internal */
+export {
+  byOrderOfStart,
+  type Claim,
+  type Consumer,
+  type Ending,
+  type Group,
+  type IfExists,
+  type Item,
+  isSuspect,
+  keyOfConsumer,
+  maxQueueBatch,
+  mayResume,
+  type Occurrence,
+  type Put,
+  type Queue,
+  type QueueAction,
+  type QueueCode,
+  type Rate,
+  type SavedItem,
+  type Schedule,
+  type WorkAction,
+} from '@quorate/replicated-state'
 export { syncDirectory } from '@quorate/runtime'
 export { checkPeer } from './arguments/check-peer.ts'
 export { checkedPath, checkOptions } from './arguments/operation-arguments.ts'
@@ -17,6 +41,8 @@ export { realTimeKey } from './async/real-time-key.ts'
 export { unlessAborted } from './async/unless-aborted.ts'
 export type { DueClock } from './jobs/due-clock.ts'
 export type { StallWatch } from './jobs/job-hazards.ts'
+/** @internal */
+export type { QueuePort, QueueResult } from './jobs/queue-port.ts'
 export type { Sign } from './messages/adapter-hooks.ts'
 export { checkedSize, jsonFormat } from './messages/formats.ts'
 export { areTooMany, requestError } from './messages/request-errors.ts'

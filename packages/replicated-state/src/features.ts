@@ -18,6 +18,7 @@ export const features = [
   'set-lifetime',
   'add-keeps-expiry',
   'restore-keeps-keys',
+  'queues',
 ] as const
 
 export type Feature = (typeof features)[number]

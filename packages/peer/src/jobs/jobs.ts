@@ -2,6 +2,7 @@ import type { RealTime } from '../async/real-time.ts'
 import type { Logger } from '../reporting/logger.ts'
 import type { DueClock } from './due-clock.ts'
 import type { JobHazards } from './job-hazards.ts'
+import type { QueuePort } from './queue-port.ts'
 
 /**
  * What code that runs the application's jobs needs from its peer. The recipes use it, and so can a
@@ -44,6 +45,8 @@ export interface Jobs {
   readonly hazards: JobHazards | undefined
   /** @internal */
   dueClock?: DueClock
+  /** @internal */
+  queues?: QueuePort
 }
 
 /** One call of a job's function. */

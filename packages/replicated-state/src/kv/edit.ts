@@ -8,6 +8,7 @@ import type { LogTime } from '../log/entry.ts'
 import { type NodeEvent, RecordEdit } from '../nodes/record-edit.ts'
 import type { NodeRecords } from '../nodes/records.ts'
 import type { WholeNode } from '../nodes/whole-nodes.ts'
+import type { Queues } from '../queues/queues.ts'
 import type { Session, Sessions } from '../sessions/sessions.ts'
 import type { KeyValue } from './key-table.ts'
 import {
@@ -54,6 +55,7 @@ export interface Edited {
   readonly sessions: Sessions
   readonly leases: Leases
   readonly records: NodeRecords
+  readonly queues: Queues
   readonly time: LogTime
   readonly limits: StoreLimits
   readonly reserve: Reserve
@@ -66,7 +68,8 @@ export class Edit {
   readonly #sessions: Sessions
   readonly #leases: Leases
   readonly #bytesBefore: number
-  readonly #recordBytes: number
+  /** The size of the node records and the queues. */
+  readonly #otherBytes: number
   readonly #revision: number
   readonly #time: LogTime
   readonly #addKeepsExpiry: boolean
@@ -81,13 +84,13 @@ export class Edit {
   #relisted: Set<string> | undefined
 
   /** `wallMs` is the time for the node records. By default it is estimated from log time. */
-  constructor({ tree, sessions, leases, records, time, limits }: Edited, wallMs?: number) {
+  constructor({ tree, sessions, leases, records, queues, time, limits }: Edited, wallMs?: number) {
     if (records.areKept) {
       this.records = new RecordEdit(tree, records, wallMs ?? time + records.wallOffsetMs)
     }
     this.#leases = leases
     this.#bytesBefore = tree.bytes
-    this.#recordBytes = records.bytes
+    this.#otherBytes = records.bytes + queues.bytes
     this.#tree = tree
     this.#sessions = sessions
     this.#time = time
@@ -166,9 +169,9 @@ export class Edit {
 
   /** The error if the changes so far have grown the store beyond the space that they may use. */
   overflow({ limits, reserve }: Edited): StepError | undefined {
-    const size = this.#tree.bytes + this.#recordBytes + (this.records?.addedBytes ?? 0)
+    const size = this.#tree.bytes + this.#otherBytes + (this.records?.addedBytes ?? 0)
     // Allow edits that do not grow the store; otherwise a full store could not be emptied.
-    const growthBytes = size - this.#bytesBefore - this.#recordBytes
+    const growthBytes = size - this.#bytesBefore - this.#otherBytes
     if (size <= limits.storeBytes || growthBytes <= 0) return undefined
     if (reserve.admitsPromotion(this.#changes, growthBytes)) return undefined
     const limit = reserve.ceilingOf(this.#shareOfReserve(), limits)

@@ -5,76 +5,13 @@
 import type { LeaseOperation, LeaseOutcome } from '../leases/operation.ts'
 import { maxTtlMs } from '../limits.ts'
 import type { RestoreOperation } from '../nodes/whole-nodes.ts'
+import type { QueueOperation, QueueOutcome } from '../queues/operation.ts'
+import type { KeyOperation, Step } from './step.ts'
+
+export type { Check, KeyOperation, RevisionCheck, Step } from './step.ts'
 
 /** The number of digits in the largest safe integer, so no counter overflows its name. */
 const sequenceDigits = 16
-
-/** A change to one key, or to a key and its subtree. */
-export type KeyOperation =
-  /** Refused when the key exists. */
-  | {
-      readonly type: 'create'
-      /** For a sequential key, the prefix to which an increasing 16-digit number is appended. */
-      readonly path: string
-      readonly value: Uint8Array
-      /** The key belongs to the session and is deleted when the session ends. */
-      readonly ephemeral: boolean
-      readonly sequential?: true
-      /** The key is deleted when the last key below it is. */
-      readonly container?: true
-      /** The key is deleted this many milliseconds of log time after it was last set. */
-      readonly ttlMs?: number
-    }
-  /** Creates the key if it is missing. `ifVersion: 0` means that the key must not exist. */
-  | {
-      readonly type: 'set'
-      readonly path: string
-      readonly value: Uint8Array
-      readonly ifVersion?: number
-    }
-  /** Like `set`, but also replaces the key's lifetime, whichever session or lease owned it. */
-  | {
-      readonly type: 'put'
-      readonly path: string
-      readonly value: Uint8Array
-      /** The end of the submitter's session, or a time to live in milliseconds. */
-      readonly lifetime: 'session' | number
-    }
-  /** `recursive` also deletes all keys below the path. The key itself may then be missing. */
-  | {
-      readonly type: 'delete'
-      readonly path: string
-      readonly ifVersion?: number
-      readonly recursive?: true
-    }
-  /** Adds to the number in a key, or to 0 if the key is missing. See `addKeepsExpiry` in the limits. */
-  | {
-      readonly type: 'add'
-      readonly path: string
-      /** A whole number in decimal. */
-      readonly delta: string
-      /** The time to live of the key, if this operation creates it. */
-      readonly ttlMs?: number
-    }
-
-/** The key must have this version. 0 means that it must not exist. */
-export interface Check {
-  readonly type: 'check'
-  readonly path: string
-  readonly version: number
-}
-
-/**
- * The key's last change must have this revision. 0 means that it must not exist. Unlike a version,
- * a revision is never reused, even if the key is deleted and created again.
- */
-export interface RevisionCheck {
-  readonly type: 'check-revision'
-  readonly path: string
-  readonly revision: number
-}
-
-export type Step = KeyOperation | Check | RevisionCheck
 
 /** Applies all of its steps in order in one revision, or none of them if one is refused. */
 export interface Transaction {
@@ -83,7 +20,12 @@ export interface Transaction {
 }
 
 /** Each kind has a row in `operations/operation-kinds.ts`. */
-export type Operation = KeyOperation | Transaction | LeaseOperation | RestoreOperation
+export type Operation =
+  | KeyOperation
+  | Transaction
+  | LeaseOperation
+  | RestoreOperation
+  | QueueOperation
 
 /** Why the state refused a step: nothing changed. */
 export type StepError =
@@ -131,6 +73,7 @@ export type Outcome =
       readonly revision: number
       readonly steps: readonly StepOutcome[]
       readonly lease?: LeaseOutcome
+      readonly queue?: QueueOutcome
     }
   | { readonly ok: false; readonly error: OperationError }
 
@@ -159,6 +102,7 @@ export type OperationResult =
       readonly revision: number
       readonly keys: readonly Applied[]
       readonly lease?: LeaseOutcome
+      readonly queue?: QueueOutcome
     }
   | { readonly ok: false; readonly error: OperationError }
   | { readonly ok: false; readonly notApplied: true; readonly reason: NotAppliedReason }

@@ -29,6 +29,8 @@ import { postponeExpiry } from '../nodes/lingering.ts'
 import { NodeRecords } from '../nodes/records.ts'
 import { applyRestore } from '../nodes/restoring.ts'
 import { operationProblem, stepsOf } from '../operations/queries.ts'
+import { applyToQueue } from '../queues/actions.ts'
+import { Queues } from '../queues/queues.ts'
 import { Session, Sessions } from '../sessions/sessions.ts'
 import { appended, type ChangeBatch, Edit, type Write } from './edit.ts'
 import type { KeyOperation, Operation, StepOutcome, Transaction } from './operation.ts'
@@ -47,6 +49,7 @@ export class Replica {
   readonly sessions = new Sessions()
   readonly leases = new Leases()
   readonly records = new NodeRecords(this.tree)
+  readonly queues = new Queues()
   readonly reserve = new Reserve()
   /** @internal */
   readonly terms = new TermHistory()
@@ -73,9 +76,9 @@ export class Replica {
     return this.#limits
   }
 
-  /** The size that counts towards `limits.storeBytes`: the keys and the node records. */
+  /** The size that counts towards `limits.storeBytes`: the keys, node records and queues. */
   get bytes(): number {
-    return this.tree.bytes + this.records.bytes
+    return this.tree.bytes + this.records.bytes + this.queues.bytes
   }
 
   /** The latest log time of any applied entry. It never decreases. */
@@ -224,6 +227,7 @@ export class Replica {
       yield 1
     }
     const batch = yield* edit.finish()
+    this.queues.endSession(session.handle, this.#time)
     session.isClosed = isClosing
     this.sessions.end(session)
     this.#events.push({ type: 'ended', session })
@@ -272,8 +276,11 @@ export class Replica {
       session.outcomes.push(outcome)
       return batch
     }
-    if (operation.type !== 'lease') return yield* this.#perform(operation, session)
-    const done = yield* this.#leaseActions.perform(operation.action, this.#last.index + 1)
+    if (operation.type !== 'lease' && operation.type !== 'queue')
+      return yield* this.#perform(operation, session)
+    const done = yield* operation.type === 'queue'
+      ? applyToQueue(this, operation, session)
+      : this.#leaseActions.perform(operation.action, this.#last.index + 1)
     session.outcomes.push(done.outcome)
     return done.batch
   }

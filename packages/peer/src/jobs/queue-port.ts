@@ -1,0 +1,42 @@
+import type { Queue, QueueAction, QueueOutcome } from '@quorate/replicated-state'
+import type { AbortOptions } from '../arguments/operation-arguments.ts'
+
+export interface QueueResult extends QueueOutcome {
+  readonly revision: number
+}
+
+export interface SubmitOptions extends AbortOptions {
+  /** A transaction of any view, which supplies the `steps` of a put or an import. */
+  readonly transaction?: object | undefined
+}
+
+/** The recipes' access to the replicated queues. It is private: they reach it as `peer.jobs.queues`. */
+export interface QueuePort {
+  /** The queue in this peer's replica. Do not change it, or keep it across an `await`. */
+  readonly get: (path: string) => Queue | undefined
+  readonly all: () => Iterable<Queue>
+  /** The replica's log time, by which rates count. Only entries advance it. */
+  readonly logTime: () => number
+  /** The handle of this peer's session, as consumers store it; undefined unless it is held. */
+  readonly session: () => number | undefined
+  /** The largest value of an item, and the most bytes of values in one action. */
+  readonly limits: () => { readonly valueBytes: number; readonly transactionBytes: number }
+  /** Whether the feature `queues` is enabled. `submit` needs it. */
+  readonly isEnabled: () => boolean
+  /** Enables it, and resolves with the names of the peers that prevent that. */
+  readonly enable: (options?: AbortOptions) => Promise<readonly string[]>
+  /**
+   * Commits the action, with the errors of any other write. When it resolves, this peer's replica
+   * has applied the entry. The actions of one session apply in the order of these calls.
+   */
+  readonly submit: (
+    path: string,
+    action: QueueAction,
+    options?: SubmitOptions,
+  ) => Promise<QueueResult>
+  /**
+   * Calls `listener` soon after the queue has changed, once for many changes. It is also called after
+   * a snapshot, and when the peer stops. Returns a function that ends the calls.
+   */
+  readonly watch: (path: string, listener: () => void) => () => void
+}

@@ -1,0 +1,73 @@
+/**
+ * All queues of the cluster. They are replicated state beside the keys, and share the store's limit.
+ *
+ * - No item is lost. Only its holder completes it, and only under the claim that it was given.
+ * - No item has two holders. A claim chooses only waiting items, and a hold ends only by its
+ *   holder's report or with its session, which outlasts the holder's own deadline.
+ * - An id has one item. A put beside an active item waits as its successor.
+ * - A full store can be drained, because only a put, a schedule and a pause need space.
+ */
+import type { LogTime } from '../log/entry.ts'
+import { release } from './endings.ts'
+import { Queue, type QueueRecord, type Totals } from './queue.ts'
+import type { Item } from './records.ts'
+
+export class Queues implements Iterable<Queue> {
+  readonly totals: Totals = { bytes: 0, sequence: 0 }
+  /** Called while an entry that changes this queue is applied. It must not read the state yet. */
+  onChange: ((path: string) => void) | undefined
+  readonly #byPath = new Map<string, Queue>();
+
+  [Symbol.iterator](): MapIterator<Queue> {
+    return this.#byPath.values()
+  }
+
+  get bytes(): number {
+    return this.totals.bytes
+  }
+
+  get(path: string): Queue | undefined {
+    return this.#byPath.get(path)
+  }
+
+  /** The queues as they are now. Later entries do not change the result. */
+  list(): QueueRecord[] {
+    return Array.from(this, (queue) => queue.record)
+  }
+
+  /** Returns the queue, to change it. Pass it to `close` afterwards. */
+  open(path: string): Queue {
+    const queue = this.#byPath.get(path) ?? this.blank(path)
+    this.#byPath.set(path, queue)
+    return queue
+  }
+
+  /** An empty queue that is not stored. */
+  blank(path: string): Queue {
+    return new Queue(path, this.totals)
+  }
+
+  /** Deletes the queue if nothing is left of it. */
+  close(queue: Queue): void {
+    const isEmpty = !queue.hasData && queue.consumers.size === 0 && queue.groups.size === 0
+    if (isEmpty) this.#byPath.delete(queue.path)
+    this.onChange?.(queue.path)
+  }
+
+  /** Releases the session's items. It also forgets the starts that abandoned queues have left. */
+  endSession(session: number, time: LogTime): void {
+    for (const queue of this) {
+      const ended = [...queue.consumers].filter(([, consumer]) => consumer.session === session)
+      const isAbandoned = !queue.hasData && queue.consumers.size === 0
+      // This entry has no log time of its own, so it must stamp no start.
+      if (isAbandoned && queue.groups.wakeAt !== 0) queue.expireStarts(time)
+      for (const [key, consumer] of ended) {
+        // Sort, because a set restored from a snapshot has a different insertion order.
+        for (const number of [...(queue.held.get(key) ?? [])].sort((a, b) => a - b))
+          release(queue, queue.items.get(number) as Item)
+        queue.setConsumer({ ...consumer, concurrency: 0 })
+      }
+      if (isAbandoned || ended.length > 0) this.close(queue)
+    }
+  }
+}
