@@ -73,6 +73,7 @@ export {
   queueNames,
   type WorkQueue,
 } from './queue/queue.ts'
+export type { Calendar, CatchUp, Interval, Schedule } from './queue/schedules/occurrences.ts'
 export type { TakenItem } from './queue/taken-item.ts'
 export type {
   FailedAttempt,
@@ -88,7 +89,6 @@ export {
   rateLimiter,
 } from './rate-limiter/rate-limiter.ts'
 export type { RunOutcome, ScheduleRun } from './scheduler/history.ts'
-export type { Calendar, CatchUp, Interval, Schedule } from './scheduler/occurrences.ts'
 export {
   type Occurrence,
   type Scheduler,

@@ -14,6 +14,7 @@ export {
 export { joinTwins, keysOfContender } from './locks/twins.ts'
 export { shortPath } from './names/recipe-keys.ts'
 export { retryFailedItems } from './queue/retry.ts'
+export { describeSchedule } from './queue/schedules/timing.ts'
 export {
   type QueueItemStatus,
   type QueueWorkerStatus,

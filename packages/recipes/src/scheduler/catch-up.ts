@@ -1,7 +1,7 @@
 /** Decides which past occurrences a leader still runs. */
-import { previousOfCron } from './cron.ts'
-import { type CatchUp, previousOccurrence } from './occurrences.ts'
-import { nextOfRule, type ScheduleRule } from './rule.ts'
+import { previousOfCron } from '../queue/schedules/cron.ts'
+import { type CatchUp, previousOccurrence } from '../queue/schedules/occurrences.ts'
+import { nextOfRule, type ScheduleRule } from '../queue/schedules/rule.ts'
 
 export interface Gap {
   /** The last recorded occurrence. */

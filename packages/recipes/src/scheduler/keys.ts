@@ -8,7 +8,7 @@ import { recordIn } from '../keys/json.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { nameOfSegment, segmentOf } from '../names/escaping.ts'
 import { longestKey, recipePath } from '../names/recipe-keys.ts'
-import { latest } from './rule.ts'
+import { latest } from '../queue/schedules/rule.ts'
 
 export type Local = RecipeState['local']
 

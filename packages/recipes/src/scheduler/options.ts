@@ -3,8 +3,8 @@
 import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/stateless'
 import { requireWhole } from '../arguments.ts'
 import { policies } from '../jobs/policy.ts'
-import type { CatchUp, Schedule } from './occurrences.ts'
-import { ruleOf, type ScheduleRule } from './rule.ts'
+import type { CatchUp, Schedule } from '../queue/schedules/occurrences.ts'
+import { ruleOf, type ScheduleRule } from '../queue/schedules/rule.ts'
 
 /** One run of the scheduled job. */
 export interface Occurrence {

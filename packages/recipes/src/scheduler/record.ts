@@ -4,10 +4,10 @@
  */
 import type { Json } from '@quorate/peer'
 import { encodeJson, isSameJson, recordIn } from '../keys/json.ts'
+import { type ScheduleRule, storedRule } from '../queue/schedules/rule.ts'
+import { isFromUnsetClock } from '../queue/schedules/unset-clock.ts'
 import type { ScheduleContext } from './context.ts'
 import { isInstant } from './keys.ts'
-import { type ScheduleRule, storedRule } from './rule.ts'
-import { isFromUnsetClock } from './unset-clock.ts'
 
 export interface Recorded {
   /** Undefined if the record is missing, unreadable, or from before the clock was set. */

@@ -1,10 +1,10 @@
 /** Read-only views of schedules. They read this replica, and need no scheduler and no quorum. */
 import { checkPeer, type RecipePeer } from '../arguments.ts'
 import { recordIn } from '../keys/json.ts'
+import { describeRule, nextOfRule, storedRule } from '../queue/schedules/rule.ts'
 import { candidatesOf } from './candidates.ts'
 import { cutOffEntry, readHistory, type ScheduleRun, withEntry } from './history.ts'
 import { isInstant, keysOf, readRun, storedNames } from './keys.ts'
-import { describeRule, nextOfRule, storedRule } from './rule.ts'
 
 export interface ScheduleStatus {
   /** The schedule, for display. It is `unknown` until a leader has stored it. */

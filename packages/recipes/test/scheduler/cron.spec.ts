@@ -1,8 +1,8 @@
 /** Cron text and time zones. */
 import assert from 'node:assert/strict'
 import { scheduler } from '@quorate/recipes'
+import { nextOfRule, ruleOf, storedRule } from '../../src/queue/schedules/rule.ts'
 import { overdue } from '../../src/scheduler/catch-up.ts'
-import { nextOfRule, ruleOf, storedRule } from '../../src/scheduler/rule.ts'
 import { Queues } from '../support/queues.ts'
 
 const at = (text: string) => Date.parse(`${text}Z`)

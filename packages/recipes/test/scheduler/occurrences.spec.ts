@@ -1,12 +1,12 @@
 /** Due times, and which missed occurrences are caught up. */
 import assert from 'node:assert/strict'
-import { maxCatchUp, overdue } from '../../src/scheduler/catch-up.ts'
 import {
   type Calendar,
   checkSchedule,
   nextOccurrence,
   type Schedule,
-} from '../../src/scheduler/occurrences.ts'
+} from '../../src/queue/schedules/occurrences.ts'
+import { maxCatchUp, overdue } from '../../src/scheduler/catch-up.ts'
 
 const at = (text: string) => Date.parse(`${text}Z`)
 

@@ -1,9 +1,10 @@
 /** Accounts for the occurrences that do not run: each once, however many peers lead in turn. */
+
+import { nextOfRule } from '../../queue/schedules/rule.ts'
 import { countBetween, overdue } from '../catch-up.ts'
 import { maxWaitMs, type ScheduleContext } from '../context.ts'
 import type { StoredRun } from '../keys.ts'
 import { readRecord } from '../record.ts'
-import { nextOfRule } from '../rule.ts'
 import { stillRunning } from './reporter.ts'
 import type { ScheduleStore } from './store.ts'
 

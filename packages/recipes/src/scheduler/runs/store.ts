@@ -5,6 +5,7 @@
 import type { Json } from '@quorate/peer'
 import { encodeJson } from '../../keys/json.ts'
 import { isRefusal, retryWhileDiskFull } from '../../keys/outcomes.ts'
+import { nextOfRule } from '../../queue/schedules/rule.ts'
 import { untilSlice } from '../../waiting/time-slices.ts'
 import { maxWaitMs, type ScheduleContext } from '../context.ts'
 import {
@@ -15,7 +16,6 @@ import {
   withEntry,
 } from '../history.ts'
 import type { StoredRun } from '../keys.ts'
-import { nextOfRule } from '../rule.ts'
 
 export interface KeyChange {
   readonly path: string

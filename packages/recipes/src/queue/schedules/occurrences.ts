@@ -66,8 +66,7 @@ export function checkSchedule(schedule: Schedule): void {
     const isList = Array.isArray(values) && values.length > 0 && values.every(isIn)
     requireRule(`schedule.${field}`, values, isList, `numbers from ${from} to ${to}, at least one`)
   }
-  // `inUtc` gets a copy, because the caller may change its object and pass it again.
-  const isPossible = nextOccurrence({ ...schedule }, 0) !== undefined
+  const isPossible = nextOccurrence(schedule, 0) !== undefined
   requireRule('schedule', schedule, isPossible, 'a schedule that matches at least one date')
 }
 
@@ -83,13 +82,8 @@ export function previousOccurrence(schedule: Schedule, before: number): number |
   return previousOfCron(inUtc(schedule), before)
 }
 
-/** Keeps one rule for each calendar, so that its text is parsed once. */
-const utcRules = new WeakMap<Calendar, CronRule>()
-
 function inUtc(calendar: Calendar): CronRule {
-  const rule = utcRules.get(calendar) ?? { cron: cronOfCalendar(calendar), timeZone: 'UTC' }
-  utcRules.set(calendar, rule)
-  return rule
+  return { cron: cronOfCalendar(calendar), timeZone: 'UTC' }
 }
 
 /** Fills in the finer fields: an hour means its first minute, not all sixty. */

@@ -4,7 +4,13 @@ import { Cron, type CronOptions } from 'croner'
 
 export type CronRule = { readonly cron: string; readonly timeZone: string }
 
-const parsed = new WeakMap<CronRule, Cron>()
+/** A parsed text takes 80 KB for croner's table of years, so only the latest ones are kept. */
+const maxParsed = 16
+const parsed = new Map<string, Cron>()
+
+/** Checking a zone takes long, and holds memory outside the heap. There are about 600 names. */
+const maxKnownZones = 1_000
+const knownZones = new Set<string>()
 
 /** @throws QuorateError ERR_QUORATE_OPTION */
 export function checkCron(rule: CronRule): void {
@@ -45,14 +51,18 @@ function cronOf(rule: CronRule): Cron {
     // A fixed offset avoids `Intl`, which is most of the cost.
     ...(rule.timeZone === 'UTC' ? { utcOffset: 0 } : { timezone: rule.timeZone }),
   }
-  const cron = parsed.get(rule) ?? new Cron(rule.cron, options)
-  parsed.set(rule, cron)
+  const key = `${rule.timeZone} ${rule.cron}`
+  const cron = parsed.get(key) ?? new Cron(rule.cron, options)
+  parsed.set(key, cron)
+  if (parsed.size > maxParsed) parsed.delete(parsed.keys().next().value as string)
   return cron
 }
 
 function isTimeZone(timeZone: string): boolean {
+  if (knownZones.has(timeZone)) return true
   try {
     new Intl.DateTimeFormat('en-US', { timeZone })
+    if (knownZones.size < maxKnownZones) knownZones.add(timeZone)
     return true
   } catch {
     return false

@@ -1,15 +1,16 @@
-/** Converts each form of `schedule` to a rule: plain JSON, which a scheduler stores with its runs. */
+/** Converts each form of `schedule` to a rule: plain JSON, from which all due times follow. */
 
 import type { Json } from '@quorate/peer'
 import { requireRule } from '@quorate/peer/stateless'
-import { recordOf } from '../keys/json.ts'
-import { type CronRule, checkCron, checkTimeZone, nextOfCron } from './cron.ts'
+import { recordOf } from '../../keys/json.ts'
+import { type CronRule, checkCron, checkTimeZone, nextOfCron, previousOfCron } from './cron.ts'
 import { inCronerDialect } from './cron-dialect.ts'
 import {
   type Calendar,
   checkSchedule,
   cronOfCalendar,
   nextOccurrence,
+  previousOccurrence,
   type Schedule,
 } from './occurrences.ts'
 
@@ -17,6 +18,9 @@ export type ScheduleRule = Schedule | CronRule | { readonly once: number }
 
 /** A later time is treated as invalid. */
 export const latest = Date.UTC(9999, 0)
+
+/** A date this long before its schedule begins still runs, so that `new Date()` means now. */
+export const dateGraceMs = 1_000
 
 /** @throws QuorateError ERR_QUORATE_OPTION */
 export function ruleOf(
@@ -57,6 +61,12 @@ export function storedRule(stored: Json | undefined): ScheduleRule | undefined {
 export function nextOfRule(rule: ScheduleRule, after: number): number | undefined {
   if ('once' in rule) return rule.once > after ? rule.once : undefined
   return 'cron' in rule ? nextOfCron(rule, after) : nextOccurrence(rule, after)
+}
+
+/** Returns the last occurrence before the instant, or undefined if there is none. */
+export function previousOfRule(rule: ScheduleRule, before: number): number | undefined {
+  if ('once' in rule) return rule.once < before ? rule.once : undefined
+  return 'cron' in rule ? previousOfCron(rule, before) : previousOccurrence(rule, before)
 }
 
 /** Returns the rule as text for an operator. */
