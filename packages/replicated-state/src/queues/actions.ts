@@ -13,7 +13,7 @@ import {
   type QueueOperation,
   type QueueOutcome,
 } from './operation.ts'
-import { add, addSaved, growthOf, judge, retried } from './puts.ts'
+import { add, addSaved, growthOf, isSchedulersOwn, judge, retried } from './puts.ts'
 import type { Queue } from './queue.ts'
 import { bytesOfError, bytesOfSchedule, type Item, type Put, type Schedule } from './records.ts'
 import { work } from './work.ts'
@@ -112,7 +112,7 @@ function* applyWithSteps(
   for (const put of puts) growth += growthOf(before, put)
   if (!before.hasData) growth -= Math.max(0, puts.length - 1) * before.baseBytes
   if (action.type === 'import') for (const { error } of action.items) growth += bytesOfError(error)
-  const hasGrown = state.bytes + growth > bytes
+  const hasGrown = state.bytes + growth > bytes && !isSchedulersOwn(before, growth)
   const share = shareOfKey(path, false)
   const overflow = edit.overflow(state) ?? (hasGrown ? overflowOf(state, growth, share) : undefined)
   if (overflow !== undefined) {

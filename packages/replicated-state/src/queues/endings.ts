@@ -29,7 +29,7 @@ export function applyEnding(queue: Queue, ending: Ending, reporter: Reporter): Q
     const failure = { ...failed(queue, item, error, reporter.now), crashes: 0, suspicion: 0 }
     if (ending.type === 'fail' || isOrphan(queue, item)) end(queue, item, failure)
     else {
-      const keepsPlace = item.group !== undefined
+      const keepsPlace = item.group !== undefined && !queue.isOfScheduler
       const position = keepsPlace ? item.position : failure.position
       end(queue, item, { ...failure, state: 'delayed', time: ending.dueAt, position, keepsPlace })
     }

@@ -17,6 +17,7 @@ export function judge(queue: Queue, put: Put, capacity: number | undefined): Que
     if (put.ifExists === 'fail') return 'exists'
     if (put.ifExists === 'ignore') return 'ignored'
     if (put.ifExists === 'replace-tried' && !existing.isTried) return 'ignored'
+    if (existing.state === 'active' && queue.isOfScheduler) return 'ignored'
     if (existing.state !== 'failed') return 'done'
   }
   const isFull = capacity !== undefined && queue.items.size - queue.failed.size >= capacity
@@ -39,6 +40,7 @@ export function add(queue: Queue, put: Put): void {
   const existing = existingOf(queue, put)
   const position = queue.nextNumber()
   if (existing === undefined) return queue.change(undefined, newItem(put, position))
+  if (queue.isOfScheduler) return recur(queue, existing, newItem(put, position))
   const { value, id, group, priority, ifExists, time, isDelayed } = put
   const successor = { value, id, group, priority, ifExists, time, isDelayed, position }
   const isActive = existing.state === 'active'
@@ -61,7 +63,7 @@ export function addSaved(queue: Queue, saved: SavedItem): void {
     suspicion: crashes,
     error,
     isTried: attempts > 0 || isFailed,
-    keepsPlace: hasBegun && saved.group !== undefined,
+    keepsPlace: hasBegun && saved.group !== undefined && !queue.isOfScheduler,
   })
 }
 
@@ -95,14 +97,26 @@ export function occur(queue: Queue, occurrence: Occurrence, revision: number): Q
   if (before?.state === 'active') return 'ignored'
   const item = { ...newItem({ ...schedule, time: at, isDelayed: false }, queue.nextNumber()), at }
   if (before === undefined) queue.change(undefined, item)
-  else {
-    // Otherwise a frequent schedule would return to the end of a long queue for ever.
-    const isInPlace = before.state === 'waiting' && before.group === item.group
-    const { position, keepsPlace } = isInPlace ? before : item
-    const { number, claim, suspicion } = before
-    queue.change(before, { ...item, number, claim, suspicion, position, keepsPlace })
-  }
+  else recur(queue, before, item)
   return 'done'
+}
+
+/** Replaces an earlier occurrence, which is not active. The new one inherits its wait after a crash. */
+function recur(queue: Queue, before: Item, item: Item): void {
+  // Otherwise a frequent schedule would return to the end of a long queue for ever.
+  const isInPlace = before.state === 'waiting' && before.group === item.group
+  const { position, keepsPlace } = isInPlace ? before : item
+  const { number, claim, suspicion } = before
+  queue.change(before, { ...item, number, claim, suspicion, position, keepsPlace })
+}
+
+/**
+ * Whether a put of this growth needs no free space. A running scheduler has at most two small items,
+ * for a due and a requested run, and must not depend on other writers leaving it their space.
+ */
+export function isSchedulersOwn(queue: Queue, growth: number): boolean {
+  const isSmall = queue.items.size < 2 && growth <= queue.baseBytes + 1_000
+  return isSmall && queue.consumers.size > 0 && queue.isOfScheduler
 }
 
 /** The failed item, at the end of the queue with all its attempts. */

@@ -87,6 +87,14 @@ export class Queue {
     return this.#isPaused
   }
 
+  /**
+   * Whether it holds the runs of a `scheduler`. Each put is then an occurrence, an item in its backoff
+   * does not hold up its group, and the runs go on in a full store.
+   */
+  get isOfScheduler(): boolean {
+    return /^\/recipes\/(?:escaped\/)?schedules\//.test(this.path)
+  }
+
   /** Whether it has something that outlasts the sessions. */
   get hasData(): boolean {
     return this.items.size > 0 || this.schedules.size > 0 || this.#isPaused
