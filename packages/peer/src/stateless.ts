@@ -22,12 +22,12 @@ export {
   mayResume,
   type Occurrence,
   type Put,
-  type Queue,
   type QueueAction,
   type QueueCode,
   type Rate,
   type SavedItem,
   type Schedule,
+  type StoredQueue as Queue,
   type WorkAction,
 } from '@quorate/replicated-state'
 export { syncDirectory } from '@quorate/runtime'

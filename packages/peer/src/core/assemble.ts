@@ -13,6 +13,7 @@ import { realTime } from '../async/real-time.ts'
 import { installDueClock } from '../clocks/install.ts'
 import type { HostFactory } from '../contract/peer-host.ts'
 import { membershipOf } from '../contract/view.ts'
+import { replicatedQueues } from '../jobs/replicated-queues.ts'
 import { RunningJobs } from '../jobs/running-jobs.ts'
 import { watchStalls } from '../jobs/stall-watch.ts'
 import { LeaderCalls } from '../leading/leader-calls.ts'
@@ -82,6 +83,8 @@ export function assemble(
   const warn = (text: string, fields?: object) => announcer.warn(text, fields)
   const leaderCalls = new LeaderCalls({ host, status, jobs, warn, noteJob })
   const { admin, isObserver } = administration
+  const queues = replicatedQueues({ host, session, requests, admin, features })
+  Object.assign(jobs, { queues })
   const isClosing = () => status.isStopping || jobs.draining.aborted
   const setUp = isObserver ? undefined : settings.setUp
   const deletedDirectory = () => deletedDirectoryOf(status.storageLack)
@@ -102,6 +105,7 @@ export function assemble(
     state: new State(cluster, requests, session, clock, { features, leases, catchUp }),
     leases,
     jobs,
+    queues,
     leaderCalls,
     exchange: new Exchange({ host, status, jobs, leaderCalls, warn }),
     expiryCauses: new ExpiryCauses(clock, () => timing),

@@ -51,6 +51,7 @@ export interface PeerComponents {
   readonly state: State
   readonly leases: LeaseClient
   readonly jobs: RunningJobs
+  readonly queues: { readonly stop: () => void }
   readonly leaderCalls: LeaderCalls
   readonly exchange: Exchange
   readonly admin: AdminRequests

@@ -69,6 +69,7 @@ async function end(peer: PeerComponents, reason: unknown): Promise<void> {
   peer.risks?.stop()
   peer.session.end()
   peer.state.stop()
+  peer.queues.stop()
   peer.leases.renewer.endAll(reason)
   peer.readiness.stop(reason)
   await peer.host.close().finally(peer.onEnded)

@@ -1,8 +1,15 @@
-import type { Queue, QueueAction, QueueOutcome } from '@quorate/replicated-state'
+import type {
+  Applied,
+  StoredQueue as Queue,
+  QueueAction,
+  QueueOutcome,
+} from '@quorate/replicated-state'
 import type { AbortOptions } from '../arguments/operation-arguments.ts'
 
 export interface QueueResult extends QueueOutcome {
   readonly revision: number
+  /** One for each step, as from `commit()`; none if the steps did not commit. */
+  readonly keys: readonly Applied[]
 }
 
 export interface SubmitOptions extends AbortOptions {

@@ -24,6 +24,11 @@ export interface TransactionResult {
   readonly keys: readonly { readonly path: string; readonly version?: number }[]
 }
 
+/** The key of the method by which a queue commits a transaction together with an item. */
+export const commitWith: unique symbol = Symbol('commitWith')
+
+export type SendSteps = (steps: readonly Step[]) => Promise<Committed>
+
 /** The steps apply in order, in one revision. Each step sees the effects of the earlier ones. */
 export class Transaction {
   readonly #limits: Limits
@@ -71,12 +76,19 @@ export class Transaction {
    */
   async commit(options: AbortOptions = {}): Promise<TransactionResult> {
     checkOptions(options)
+    const send: SendSteps = (steps) => this.#commit({ type: 'transaction', steps }, options.signal)
+    const { revision, keys } = await this[commitWith](send)
+    return { revision, keys }
+  }
+
+  /** @internal */
+  async [commitWith](send: SendSteps): Promise<Committed> {
     const steps = [...this.#steps]
     checkSize(steps, this.#limits)
     const implied = [...this.#implied]
     try {
-      const { revision, keys } = await this.#commit({ type: 'transaction', steps }, options.signal)
-      return { revision, keys: keys.filter((_, at) => !implied.includes(at)) }
+      const committed = await send(steps)
+      return { ...committed, keys: committed.keys.filter((_, at) => !implied.includes(at)) }
     } catch (error) {
       if (!(error instanceof TransactionFailedError) || implied.length === 0) throw error
       const index = error.index - implied.filter((at) => at < error.index).length

@@ -7,7 +7,13 @@ import type {
   DeleteOptions,
   SetOptions,
 } from '../operations/key-operations.ts'
-import type { Transaction, TransactionResult } from '../operations/transaction.ts'
+import type { Committed } from '../operations/requests.ts'
+import {
+  commitWith,
+  type SendSteps,
+  type Transaction,
+  type TransactionResult,
+} from '../operations/transaction.ts'
 import type { Codec } from './codecs.ts'
 
 /** Has the steps of `state.transaction()`, with text or JSON in place of bytes. */
@@ -42,5 +48,10 @@ export class ViewTransaction<Base> {
 
   commit(options?: AbortOptions): Promise<TransactionResult> {
     return this.#transaction.commit(options)
+  }
+
+  /** @internal */
+  [commitWith](send: SendSteps): Promise<Committed> {
+    return this.#transaction[commitWith](send)
   }
 }

@@ -1,7 +1,7 @@
 /** The table of the state machine's operations. A kind that lacks a row or a member does not compile. */
 import { unreachable } from '@quorate/kernel'
 import { fromString } from 'uint8arrays/from-string'
-import type { Operation, Step } from '../kv/operation.ts'
+import type { Operation, Step, Transaction } from '../kv/operation.ts'
 import { type LeaseAction, leaseActionProblem, sizeOfAction } from '../leases/operation.ts'
 import { type Limits, maxLimits, maxTransactionPathBytes } from '../limits.ts'
 import { restoreProblem, sizeOfRestore } from '../nodes/whole-nodes.ts'
@@ -9,10 +9,42 @@ import type { Operation as WireOperation, Step as WireStep } from '../wire/gener
 import { readLeaseAction, wireLeaseAction } from '../wire/lease-codec.ts'
 import { readRestore, wireRestore } from '../wire/restore-codec.ts'
 import { type FindsAll, type Kind, type Kinds, withOwnValue } from './kind.ts'
+import { queueKind } from './queue-kind.ts'
 import { stepKindOf, stepKinds, stepTypeIn } from './step-kinds.ts'
 
 /** A step has the same field in the message of an operation. */
 type Wire = WireOperation & WireStep
+
+const transaction: Kind<Transaction, WireOperation> = {
+  problem: ({ steps }, limits) => transactionProblem(steps, limits),
+  size: ({ steps }) => {
+    let bytes = 0
+    for (const step of steps) bytes += stepKindOf(step.type).size(step)
+    return bytes
+  },
+  count: ({ steps }) => steps.length,
+  steps: ({ steps }) => steps,
+  writesValue: ({ steps }) => steps.some((step) => stepKindOf(step.type).writesValue(step)),
+  mayAddData: ({ steps }) => steps.some((step) => stepKindOf(step.type).mayAddData(step)),
+  withOwnValues: ({ type, steps }) => ({ type, steps: steps.map(withOwnValues) }),
+  refused: ({ steps }, index) => {
+    if (index === undefined) return { subject: 'the transaction', compares: 'version' }
+    const step = steps[index]
+    if (step === undefined) return { subject: '', compares: 'version', index }
+    return { ...stepKindOf(step.type).refused(step, undefined), index }
+  },
+  encode: ({ steps }) => ({ transaction: { steps: steps.map(encodeStep) } }),
+  decode: ({ transaction }) => {
+    const steps: Step[] = []
+    for (const wire of transaction.steps) {
+      const type = stepTypeIn(wire)
+      const step = type && stepKindOf(type).decode(wire as Required<WireStep>)
+      if (step === undefined) return undefined
+      steps.push(step)
+    }
+    return { type: 'transaction', steps }
+  },
+}
 
 const operationKinds: Kinds<Operation, Wire> = {
   create: stepKinds.create,
@@ -20,36 +52,8 @@ const operationKinds: Kinds<Operation, Wire> = {
   put: stepKinds.put,
   delete: stepKinds.delete,
   add: stepKinds.add,
-  transaction: {
-    problem: ({ steps }, limits) => transactionProblem(steps, limits),
-    size: ({ steps }) => {
-      let bytes = 0
-      for (const step of steps) bytes += stepKindOf(step.type).size(step)
-      return bytes
-    },
-    count: ({ steps }) => steps.length,
-    steps: ({ steps }) => steps,
-    writesValue: ({ steps }) => steps.some((step) => stepKindOf(step.type).writesValue(step)),
-    mayAddData: ({ steps }) => steps.some((step) => stepKindOf(step.type).mayAddData(step)),
-    withOwnValues: ({ type, steps }) => ({ type, steps: steps.map(withOwnValues) }),
-    refused: ({ steps }, index) => {
-      if (index === undefined) return { subject: 'the transaction', compares: 'version' }
-      const step = steps[index]
-      if (step === undefined) return { subject: '', compares: 'version', index }
-      return { ...stepKindOf(step.type).refused(step, undefined), index }
-    },
-    encode: ({ steps }) => ({ transaction: { steps: steps.map(encodeStep) } }),
-    decode: ({ transaction }) => {
-      const steps: Step[] = []
-      for (const wire of transaction.steps) {
-        const type = stepTypeIn(wire)
-        const step = type && stepKindOf(type).decode(wire as Required<WireStep>)
-        if (step === undefined) return undefined
-        steps.push(step)
-      }
-      return { type: 'transaction', steps }
-    },
-  },
+  transaction,
+  queue: queueKind(transaction),
   lease: {
     problem: ({ action }, limits) =>
       action.type === 'create'
@@ -107,6 +111,8 @@ export function kindOf(type: Operation['type']): Kind<Operation, Wire> {
       return operationKinds.put as Row
     case 'add':
       return operationKinds.add as Row
+    case 'queue':
+      return operationKinds.queue as Row
     case 'lease':
       return operationKinds.lease as Row
     case 'restore':
@@ -122,6 +128,8 @@ export function typeIn(wire: WireOperation) {
   if (wire.restore !== undefined) return 'restore'
   if (wire.transaction !== undefined) return 'transaction'
   const type = stepTypeIn(wire)
+  // An earlier release skips this field, so it comes last.
+  if (type === undefined && wire.queue !== undefined) return 'queue'
   return type === 'check' || type === 'check-revision' ? undefined : type
 }
 true satisfies FindsAll<Operation['type'], typeof typeIn>

@@ -73,10 +73,13 @@ export function refusedPartOf(operation: Operation, { step }: OperationError): R
 /** The result as its submitter sees it. */
 export function resultOf(operation: Operation, outcome: Outcome): OperationResult {
   if (!outcome.ok) return outcome
-  const { revision, lease } = outcome
+  const { revision, lease, queue } = outcome
   if (lease !== undefined) return { ok: true, revision, keys: [], lease }
+  // A put that does not take effect commits none of its steps.
+  if (queue !== undefined && outcome.steps.length === 0)
+    return { ok: true, revision, keys: [], queue }
   const keys = stepsOf(operation).map(({ path }, i) => appliedOf(path, outcome.steps[i] ?? {}))
-  return { ok: true, revision, keys }
+  return queue === undefined ? { ok: true, revision, keys } : { ok: true, revision, keys, queue }
 }
 
 function appliedOf(prefix: string, { version, sequence, sum }: StepOutcome): Applied {

@@ -13,8 +13,12 @@ export interface Content {
   readonly priority: number
 }
 
+// Only append to these lists: the log and the snapshots store the positions.
+export const ifExistsKinds = ['replace-tried', 'ignore', 'fail', 'replace'] as const
+export const itemStates = ['waiting', 'delayed', 'active', 'failed'] as const
+
 /** `'replace-tried'` ignores the put while the item with its id is untried. */
-export type IfExists = 'replace-tried' | 'ignore' | 'fail' | 'replace'
+export type IfExists = (typeof ifExistsKinds)[number]
 
 export interface Put extends Content {
   readonly ifExists: IfExists
@@ -28,7 +32,7 @@ export interface Successor extends Put {
   readonly position: number
 }
 
-export type ItemState = 'waiting' | 'delayed' | 'active' | 'failed'
+export type ItemState = (typeof itemStates)[number]
 
 export interface Item extends Content {
   /** Identifies the item. The cluster never uses a number again. */

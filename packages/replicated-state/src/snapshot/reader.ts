@@ -4,6 +4,7 @@
  */
 import type { Replica } from '../kv/replica.ts'
 import { type LimitsOf, targetSliceBytes } from '../limits.ts'
+import { QueueReader } from './queues.ts'
 import { Rope } from './rope.ts'
 import { isHeadField, keysField, readHead, readKeys, readTail } from './snapshot.ts'
 
@@ -29,6 +30,7 @@ export class SnapshotReader {
   readonly #bytes: Rope
   readonly #keysPerTurn: number
   readonly #limitsOf: LimitsOf | undefined
+  readonly #queues = new QueueReader()
   #at = 0
   #replica: Replica | undefined
   #isDone = false
@@ -73,7 +75,7 @@ export class SnapshotReader {
     const start = this.#at
     const tail = this.#skip(this.#keysPerTurn, isKeysField)
     this.#at = tail
-    if (!readKeys(bytes.range(start, tail), this.#replica)) return false
+    if (!readKeys(bytes.range(start, tail), this.#replica, this.#queues)) return false
     if (tail < bytes.length && isKeysField((bytes.byte(tail) as number) >> 3)) return true
     this.#at = bytes.length
     this.#isDone = true

@@ -31,6 +31,7 @@ import {
   wireSessionId,
 } from '../wire/entry-codec.ts'
 import {
+  type QueuePart,
   Snapshot,
   type SnapshotKey,
   type SnapshotResult,
@@ -46,6 +47,7 @@ import {
   wireLeases,
   wireRecord,
 } from './leases-and-nodes.ts'
+import { partsOf, type QueueReader, readQueueOutcome, wireQueueOutcome } from './queues.ts'
 
 /** The number of the field that holds the keys. The fields before and after it are small. */
 export const keysField = 9
@@ -69,7 +71,8 @@ const decodeOptions = {
 /** Encodes the whole state at once, which may take long; see `SnapshotWriter`. */
 export function encodeSnapshot(replica: Replica): Uint8Array {
   const items = [encodeKeys(replica.tree.keys()), encodeRecords(replica.records.list())]
-  return concat([encodeHead(replica), ...items, encodeTail(replica)])
+  const queues = encodeQueueParts([...partsOf(replica.queues.list())])
+  return concat([encodeHead(replica), ...items, queues, encodeTail(replica)])
 }
 
 /** Encodes the fields before the keys. A partial copy omits the results of operations. */
@@ -87,6 +90,7 @@ export function encodeHead(replica: Replica, isPartial = false): Uint8Array {
     ...wireLeases(replica),
     overfullBytes: replica.reserve.overfullBytes,
     freedByQueues: replica.reserve.freedByQueues,
+    queueSequence: replica.queues.totals.sequence,
   } as Partial<Snapshot>)
 }
 
@@ -101,6 +105,11 @@ export function encodeRecords(records: readonly NodeRecord[]): Uint8Array {
   return Snapshot.encode({ keys: records.map(wireRecord) } as Partial<Snapshot>)
 }
 
+/** Encodes some of the records of the queues, which follow the node records. */
+export function encodeQueueParts(parts: readonly QueuePart[]): Uint8Array {
+  return Snapshot.encode({ keys: parts.map((queue) => ({ queue })) } as Partial<Snapshot>)
+}
+
 /** Encodes the fields after the keys. */
 export function encodeTail({ tree: { sequence }, time, terms }: Replica): Uint8Array {
   // Even a sequence of 0 precedes the terms, or a snapshot without keys would have them in its head.
@@ -111,9 +120,10 @@ export function encodeTail({ tree: { sequence }, time, terms }: Replica): Uint8A
 /** Decodes a state without its keys; undefined if the bytes are invalid. May throw. */
 export function readHead(bytes: Uint8Array, limitsOf: LimitsOf | undefined): Replica | undefined {
   const wire = Snapshot.decode(bytes, decodeOptions)
-  const { lastTerm, lastIndex, revision, configurationIndex, overfullBytes } = wire
+  const { lastTerm, lastIndex, revision, configurationIndex, overfullBytes, queueSequence } = wire
   if (!isNumber(lastTerm) || !isNumber(lastIndex) || lastIndex === 0) return undefined
-  if (![revision, configurationIndex, overfullBytes].every(isNumber)) return undefined
+  if (![revision, configurationIndex, overfullBytes, queueSequence].every(isNumber))
+    return undefined
   const configuration = wire.configuration && readConfiguration(wire.configuration)
   if (configuration === undefined || configurationIndex > lastIndex) return undefined
   const last: Position = { term: lastTerm, index: lastIndex }
@@ -122,6 +132,7 @@ export function readHead(bytes: Uint8Array, limitsOf: LimitsOf | undefined): Rep
   replica.tree.revision = revision
   replica.reserve.overfullBytes = overfullBytes
   replica.reserve.freedByQueues = wire.freedByQueues
+  replica.queues.totals.sequence = queueSequence
   return readSessions(wire, replica) && readLeases(wire, replica) ? replica : undefined
 }
 
@@ -160,8 +171,13 @@ function readSessions(wire: Snapshot, { sessions }: Replica): boolean {
 }
 
 /** Adds some of the keys to a state. Returns false if they are invalid for it. May throw. */
-export function readKeys(bytes: Uint8Array, { tree, sessions, leases, records }: Replica): boolean {
+export function readKeys(bytes: Uint8Array, replica: Replica, queues: QueueReader): boolean {
+  const { tree, sessions, leases, records } = replica
   for (const wireKey of Snapshot.decode(bytes).keys) {
+    if (wireKey.queue !== undefined) {
+      if (queues.read(wireKey.queue, replica)) continue
+      return false
+    }
     if (wireKey.node !== undefined) {
       if (readRecord(wireKey, records)) continue
       return false
@@ -226,7 +242,8 @@ function wireOutcome(outcome: Outcome): SnapshotResult {
   const none = { revision: 0, steps: [], code: '', problem: '', ...noNumbers }
   if (!outcome.ok) return { ...none, ...outcome.error }
   const lease = outcome.lease && { lease: wireLeaseOutcome(outcome.lease) }
-  return { ...none, ...lease, revision: outcome.revision, steps: [...outcome.steps] }
+  const queue = outcome.queue && { queue: wireQueueOutcome(outcome.queue) }
+  return { ...none, ...lease, ...queue, revision: outcome.revision, steps: [...outcome.steps] }
 }
 
 const noNumbers = { expected: 0, actual: 0, size: 0, limit: 0 }
@@ -247,7 +264,11 @@ function readOutcome(wire: SnapshotResult): Outcome | undefined {
     ({ version = 0, sequence = 0, sum = '0' }) =>
       isNumber(version) && isNumber(sequence) && isDecimal(sum),
   )
-  return isValid ? { ok: true, revision, steps: steps.map(readStepOutcome) } : undefined
+  if (!isValid) return undefined
+  const outcome = { ok: true, revision, steps: steps.map(readStepOutcome) } as const
+  if (wire.queue === undefined) return outcome
+  const queue = readQueueOutcome(wire.queue)
+  return queue && { ...outcome, queue }
 }
 
 function readStepOutcome({ version, sequence, sum }: SnapshotStep): StepOutcome {

@@ -9,7 +9,9 @@ import type { Replica } from '../kv/replica.ts'
 import { targetSliceBytes } from '../limits.ts'
 import type { Position } from '../log/entry.ts'
 import type { NodeRecord } from '../nodes/records.ts'
-import { encodeHead, encodeKeys, encodeRecords, encodeTail } from './snapshot.ts'
+import type { QueuePart } from '../wire/generated/wire.js'
+import { partsOf, sizeOfPart } from './queues.ts'
+import { encodeHead, encodeKeys, encodeQueueParts, encodeRecords, encodeTail } from './snapshot.ts'
 
 /** The maximum keys per event-loop iteration, and the approximate size of a part in bytes. */
 export interface SnapshotPace {
@@ -27,6 +29,8 @@ export class SnapshotWriter {
   readonly #keys: KeyList
   readonly #records: readonly NodeRecord[]
   #nextRecord = 0
+  readonly #queueParts: Iterator<QueuePart, undefined>
+  #nextPart: QueuePart | undefined
   readonly #tail: Uint8Array
   readonly #keysPerTurn: number
   readonly #partBytes: number
@@ -40,6 +44,8 @@ export class SnapshotWriter {
     this.last = replica.last
     this.#keys = only ?? replica.tree.list()
     this.#records = only === undefined ? replica.records.list() : []
+    this.#queueParts = partsOf(only === undefined ? replica.queues.list() : [])
+    this.#nextPart = this.#queueParts.next().value
     this.#tail = encodeTail(replica)
     this.#keysPerTurn = keysPerTurn
     this.#partBytes = partBytes
@@ -76,8 +82,10 @@ export class SnapshotWriter {
       bytes += key.value.length
     }
     if (keys.length > 0) this.#pieces.push(encodeKeys(keys))
-    else this.#writeRecords()
-    this.#isDone = this.#next === this.#keys.length && this.#nextRecord === this.#records.length
+    else if (this.#nextRecord < this.#records.length) this.#writeRecords()
+    else if (this.#nextPart !== undefined) this.#writeQueues()
+    const hasRecords = this.#nextRecord < this.#records.length || this.#nextPart !== undefined
+    this.#isDone = this.#next === this.#keys.length && !hasRecords
     if (this.#isDone) this.#pieces.push(this.#tail)
     const size = this.#pieces.reduce((sum, piece) => sum + piece.length, 0)
     if (size < this.#partBytes && !this.#isDone) return
@@ -90,6 +98,17 @@ export class SnapshotWriter {
   #writeRecords(): void {
     const records = this.#records.slice(this.#nextRecord, this.#nextRecord + this.#keysPerTurn)
     this.#nextRecord += records.length
-    if (records.length > 0) this.#pieces.push(encodeRecords(records))
+    this.#pieces.push(encodeRecords(records))
+  }
+
+  #writeQueues(): void {
+    const parts: QueuePart[] = []
+    let bytes = 0
+    while (this.#nextPart && parts.length < this.#keysPerTurn && bytes < targetSliceBytes) {
+      parts.push(this.#nextPart)
+      bytes += sizeOfPart(this.#nextPart)
+      this.#nextPart = this.#queueParts.next().value
+    }
+    this.#pieces.push(encodeQueueParts(parts))
   }
 }

@@ -41,6 +41,8 @@ interface Watched {
 }
 
 export class WatchHub {
+  /** @internal Called when the replica has been replaced. */
+  onInstalled: (() => void) | undefined
   readonly #history: WatchHistory
   #revision: number
   /** The id of the cluster, empty while it is not known, and its epoch. */
@@ -102,6 +104,7 @@ export class WatchHub {
     const latest = Math.max(revision, this.#revision)
     this.#revision = revision
     this.#history.beginAt(revision)
+    this.onInstalled?.()
     for (const byPath of [this.#direct, this.#recursive]) {
       for (const { queues } of byPath.values()) {
         for (const queue of queues) if (queue.after <= latest) queue.lose()

@@ -231,6 +231,7 @@ export interface Operation {
     add?: Add;
     restore?: Restore;
     put?: Put;
+    queue?: QueueAction;
 }
 export declare namespace Operation {
     const codec: () => Codec<Operation, Partial<Operation>>;
@@ -426,6 +427,7 @@ export interface Snapshot {
     overfullBytes: number;
     freedByQueues: number;
     terms: TermStart[];
+    queueSequence: number;
 }
 export declare namespace Snapshot {
     const codec: () => Codec<Snapshot, Partial<Snapshot>>;
@@ -466,6 +468,7 @@ export interface SnapshotResult {
     limit: number;
     lease?: LeaseOutcome;
     sum?: string;
+    queue?: QueueOutcome;
 }
 export declare namespace SnapshotResult {
     const codec: () => Codec<SnapshotResult, Partial<SnapshotResult>>;
@@ -501,6 +504,7 @@ export interface SnapshotKey {
     ttlMs: number;
     expiresAt: number;
     node?: SnapshotNode;
+    queue?: QueuePart;
 }
 export declare namespace SnapshotKey {
     const codec: () => Codec<SnapshotKey, Partial<SnapshotKey>>;
@@ -707,4 +711,174 @@ export declare namespace LeaseOutcome {
     const codec: () => Codec<LeaseOutcome, Partial<LeaseOutcome>>;
     function encode(obj: Partial<LeaseOutcome>): Uint8Array<ArrayBuffer>;
     function decode(buf: Uint8Array, opts?: DecodeOptions<LeaseOutcome>): LeaseOutcome;
+}
+export interface QueueAction {
+    kind: number;
+    path: string;
+    items: QueueItem[];
+    steps: Step[];
+    endings: QueueEnding[];
+    claim?: QueueClaim;
+    consumer: number;
+    listing?: QueueConsumer;
+    now: number;
+    isClockConfirmed: boolean;
+    startedThrough: number;
+    occurrences: QueueOccurrence[];
+    capacity?: number;
+    ids: string[];
+    isPaused: boolean;
+    count?: number;
+    until?: number;
+    schedules: QueueSchedule[];
+}
+export declare namespace QueueAction {
+    const codec: () => Codec<QueueAction, Partial<QueueAction>>;
+    function encode(obj: Partial<QueueAction>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueAction>): QueueAction;
+}
+export interface QueueItem {
+    value: Uint8Array<ArrayBuffer>;
+    id?: string;
+    group?: string;
+    priority: number;
+    time: number;
+    kind: number;
+    isDelayed: boolean;
+    number: number;
+    position: number;
+    at?: number;
+    isIdGenerated: boolean;
+    attempts: number;
+    crashes: number;
+    error?: string;
+    isFailed: boolean;
+    takes: number;
+    suspicion: number;
+    isTried: boolean;
+    keepsPlace: boolean;
+    claim: number;
+    holder?: string;
+    isCounted: boolean;
+    isStarting: boolean;
+}
+export declare namespace QueueItem {
+    const codec: () => Codec<QueueItem, Partial<QueueItem>>;
+    function encode(obj: Partial<QueueItem>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueItem>): QueueItem;
+}
+export interface QueueEnding {
+    kind: number;
+    item: number;
+    claim: number;
+    error: string;
+    dueAt: number;
+}
+export declare namespace QueueEnding {
+    const codec: () => Codec<QueueEnding, Partial<QueueEnding>>;
+    function encode(obj: Partial<QueueEnding>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueEnding>): QueueEnding;
+}
+export interface QueueClaim {
+    count: number;
+    limits?: QueueLimits;
+    groupConcurrency: number;
+    rate?: QueueRate;
+    admits: number[];
+}
+export declare namespace QueueClaim {
+    const codec: () => Codec<QueueClaim, Partial<QueueClaim>>;
+    function encode(obj: Partial<QueueClaim>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueClaim>): QueueClaim;
+}
+export interface QueueLimits {
+    attempts: number;
+    maxCrashes: number;
+}
+export declare namespace QueueLimits {
+    const codec: () => Codec<QueueLimits, Partial<QueueLimits>>;
+    function encode(obj: Partial<QueueLimits>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueLimits>): QueueLimits;
+}
+export interface QueueRate {
+    count: number;
+    perMs: number;
+}
+export declare namespace QueueRate {
+    const codec: () => Codec<QueueRate, Partial<QueueRate>>;
+    function encode(obj: Partial<QueueRate>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueRate>): QueueRate;
+}
+export interface QueueOccurrence {
+    id: string;
+    revision: number;
+    at?: number;
+    next?: number;
+}
+export declare namespace QueueOccurrence {
+    const codec: () => Codec<QueueOccurrence, Partial<QueueOccurrence>>;
+    function encode(obj: Partial<QueueOccurrence>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueOccurrence>): QueueOccurrence;
+}
+export interface QueueSchedule {
+    value: Uint8Array<ArrayBuffer>;
+    id: string;
+    group?: string;
+    priority: number;
+    rule: string;
+    next?: number;
+    revision: number;
+}
+export declare namespace QueueSchedule {
+    const codec: () => Codec<QueueSchedule, Partial<QueueSchedule>>;
+    function encode(obj: Partial<QueueSchedule>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueSchedule>): QueueSchedule;
+}
+export interface QueueConsumer {
+    about: string;
+    concurrency: number;
+    session: number;
+    number: number;
+    turn: number;
+}
+export declare namespace QueueConsumer {
+    const codec: () => Codec<QueueConsumer, Partial<QueueConsumer>>;
+    function encode(obj: Partial<QueueConsumer>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueConsumer>): QueueConsumer;
+}
+export interface QueueGroup {
+    name?: string;
+    turn: number;
+    rate?: QueueRate;
+    starts: number[];
+    unstamped: number;
+}
+export declare namespace QueueGroup {
+    const codec: () => Codec<QueueGroup, Partial<QueueGroup>>;
+    function encode(obj: Partial<QueueGroup>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueGroup>): QueueGroup;
+}
+export interface QueuePart {
+    path: string;
+    isPaused: boolean;
+    group?: QueueGroup;
+    consumer?: QueueConsumer;
+    schedule?: QueueSchedule;
+    item?: QueueItem;
+    successor?: QueueItem;
+}
+export declare namespace QueuePart {
+    const codec: () => Codec<QueuePart, Partial<QueuePart>>;
+    function encode(obj: Partial<QueuePart>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueuePart>): QueuePart;
+}
+export interface QueueOutcome {
+    codes: Uint8Array<ArrayBuffer>;
+    claimed: number[];
+    dropped: number[];
+}
+export declare namespace QueueOutcome {
+    const codec: () => Codec<QueueOutcome, Partial<QueueOutcome>>;
+    function encode(obj: Partial<QueueOutcome>): Uint8Array<ArrayBuffer>;
+    function decode(buf: Uint8Array, opts?: DecodeOptions<QueueOutcome>): QueueOutcome;
 }

@@ -1591,6 +1591,10 @@ export var Operation;
                     w.uint32(74);
                     Put.codec().encode(obj.put, w);
                 }
+                if (obj.queue != null) {
+                    w.uint32(82);
+                    QueueAction.codec().encode(obj.queue, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -1645,6 +1649,12 @@ export var Operation;
                         case 9: {
                             obj.put = Put.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.put
+                            });
+                            break;
+                        }
+                        case 10: {
+                            obj.queue = QueueAction.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.queue
                             });
                             break;
                         }
@@ -2938,6 +2948,10 @@ export var Snapshot;
                         TermStart.codec().encode(value, w);
                     }
                 }
+                if ((obj.queueSequence != null && obj.queueSequence !== 0)) {
+                    w.uint32(144);
+                    w.uint64Number(obj.queueSequence);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -2957,7 +2971,8 @@ export var Snapshot;
                     wallOffsetMs: 0,
                     overfullBytes: 0,
                     freedByQueues: 0,
-                    terms: []
+                    terms: [],
+                    queueSequence: 0
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -3066,6 +3081,10 @@ export var Snapshot;
                             obj.terms.push(TermStart.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.terms$
                             }));
+                            break;
+                        }
+                        case 18: {
+                            obj.queueSequence = reader.uint64Number();
                             break;
                         }
                         default: {
@@ -3301,6 +3320,10 @@ export var SnapshotResult;
                     w.uint32(82);
                     w.string(obj.sum);
                 }
+                if (obj.queue != null) {
+                    w.uint32(98);
+                    QueueOutcome.codec().encode(obj.queue, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -3368,6 +3391,12 @@ export var SnapshotResult;
                         }
                         case 10: {
                             obj.sum = reader.string();
+                            break;
+                        }
+                        case 12: {
+                            obj.queue = QueueOutcome.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.queue
+                            });
                             break;
                         }
                         default: {
@@ -3554,6 +3583,10 @@ export var SnapshotKey;
                     w.uint32(74);
                     SnapshotNode.codec().encode(obj.node, w);
                 }
+                if (obj.queue != null) {
+                    w.uint32(82);
+                    QueuePart.codec().encode(obj.queue, w);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -3607,6 +3640,12 @@ export var SnapshotKey;
                         case 9: {
                             obj.node = SnapshotNode.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.node
+                            });
+                            break;
+                        }
+                        case 10: {
+                            obj.queue = QueuePart.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.queue
                             });
                             break;
                         }
@@ -5090,3 +5129,1302 @@ export var LeaseOutcome;
     }
     LeaseOutcome.decode = decode;
 })(LeaseOutcome || (LeaseOutcome = {}));
+export var QueueAction;
+(function (QueueAction) {
+    let _codec;
+    QueueAction.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.kind != null && obj.kind !== 0)) {
+                    w.uint32(8);
+                    w.uint32(obj.kind);
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(18);
+                    w.string(obj.path);
+                }
+                if (obj.items != null && obj.items.length > 0) {
+                    for (const value of obj.items) {
+                        w.uint32(26);
+                        QueueItem.codec().encode(value, w);
+                    }
+                }
+                if (obj.steps != null && obj.steps.length > 0) {
+                    for (const value of obj.steps) {
+                        w.uint32(34);
+                        Step.codec().encode(value, w);
+                    }
+                }
+                if (obj.endings != null && obj.endings.length > 0) {
+                    for (const value of obj.endings) {
+                        w.uint32(42);
+                        QueueEnding.codec().encode(value, w);
+                    }
+                }
+                if (obj.claim != null) {
+                    w.uint32(50);
+                    QueueClaim.codec().encode(obj.claim, w);
+                }
+                if ((obj.consumer != null && obj.consumer !== 0)) {
+                    w.uint32(57);
+                    w.double(obj.consumer);
+                }
+                if (obj.listing != null) {
+                    w.uint32(66);
+                    QueueConsumer.codec().encode(obj.listing, w);
+                }
+                if ((obj.now != null && obj.now !== 0)) {
+                    w.uint32(73);
+                    w.double(obj.now);
+                }
+                if ((obj.isClockConfirmed != null && obj.isClockConfirmed !== false)) {
+                    w.uint32(80);
+                    w.bool(obj.isClockConfirmed);
+                }
+                if ((obj.startedThrough != null && obj.startedThrough !== 0)) {
+                    w.uint32(89);
+                    w.double(obj.startedThrough);
+                }
+                if (obj.occurrences != null && obj.occurrences.length > 0) {
+                    for (const value of obj.occurrences) {
+                        w.uint32(98);
+                        QueueOccurrence.codec().encode(value, w);
+                    }
+                }
+                if (obj.capacity != null) {
+                    w.uint32(105);
+                    w.double(obj.capacity);
+                }
+                if (obj.ids != null && obj.ids.length > 0) {
+                    for (const value of obj.ids) {
+                        w.uint32(114);
+                        w.string(value);
+                    }
+                }
+                if ((obj.isPaused != null && obj.isPaused !== false)) {
+                    w.uint32(120);
+                    w.bool(obj.isPaused);
+                }
+                if (obj.count != null) {
+                    w.uint32(129);
+                    w.double(obj.count);
+                }
+                if (obj.until != null) {
+                    w.uint32(137);
+                    w.double(obj.until);
+                }
+                if (obj.schedules != null && obj.schedules.length > 0) {
+                    for (const value of obj.schedules) {
+                        w.uint32(146);
+                        QueueSchedule.codec().encode(value, w);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    kind: 0,
+                    path: '',
+                    items: [],
+                    steps: [],
+                    endings: [],
+                    consumer: 0,
+                    now: 0,
+                    isClockConfirmed: false,
+                    startedThrough: 0,
+                    occurrences: [],
+                    ids: [],
+                    isPaused: false,
+                    schedules: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.kind = reader.uint32();
+                            break;
+                        }
+                        case 2: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            if (opts.limits?.items != null && obj.items.length === opts.limits.items) {
+                                throw new MaxLengthError('Decode error - repeated field "items" had too many elements');
+                            }
+                            obj.items.push(QueueItem.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.items$
+                            }));
+                            break;
+                        }
+                        case 4: {
+                            if (opts.limits?.steps != null && obj.steps.length === opts.limits.steps) {
+                                throw new MaxLengthError('Decode error - repeated field "steps" had too many elements');
+                            }
+                            obj.steps.push(Step.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.steps$
+                            }));
+                            break;
+                        }
+                        case 5: {
+                            if (opts.limits?.endings != null && obj.endings.length === opts.limits.endings) {
+                                throw new MaxLengthError('Decode error - repeated field "endings" had too many elements');
+                            }
+                            obj.endings.push(QueueEnding.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.endings$
+                            }));
+                            break;
+                        }
+                        case 6: {
+                            obj.claim = QueueClaim.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.claim
+                            });
+                            break;
+                        }
+                        case 7: {
+                            obj.consumer = reader.double();
+                            break;
+                        }
+                        case 8: {
+                            obj.listing = QueueConsumer.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.listing
+                            });
+                            break;
+                        }
+                        case 9: {
+                            obj.now = reader.double();
+                            break;
+                        }
+                        case 10: {
+                            obj.isClockConfirmed = reader.bool();
+                            break;
+                        }
+                        case 11: {
+                            obj.startedThrough = reader.double();
+                            break;
+                        }
+                        case 12: {
+                            if (opts.limits?.occurrences != null && obj.occurrences.length === opts.limits.occurrences) {
+                                throw new MaxLengthError('Decode error - repeated field "occurrences" had too many elements');
+                            }
+                            obj.occurrences.push(QueueOccurrence.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.occurrences$
+                            }));
+                            break;
+                        }
+                        case 13: {
+                            obj.capacity = reader.double();
+                            break;
+                        }
+                        case 14: {
+                            if (opts.limits?.ids != null && obj.ids.length === opts.limits.ids) {
+                                throw new MaxLengthError('Decode error - repeated field "ids" had too many elements');
+                            }
+                            obj.ids.push(reader.string());
+                            break;
+                        }
+                        case 15: {
+                            obj.isPaused = reader.bool();
+                            break;
+                        }
+                        case 16: {
+                            obj.count = reader.double();
+                            break;
+                        }
+                        case 17: {
+                            obj.until = reader.double();
+                            break;
+                        }
+                        case 18: {
+                            if (opts.limits?.schedules != null && obj.schedules.length === opts.limits.schedules) {
+                                throw new MaxLengthError('Decode error - repeated field "schedules" had too many elements');
+                            }
+                            obj.schedules.push(QueueSchedule.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.schedules$
+                            }));
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueAction.codec());
+    }
+    QueueAction.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueAction.codec(), opts);
+    }
+    QueueAction.decode = decode;
+})(QueueAction || (QueueAction = {}));
+export var QueueItem;
+(function (QueueItem) {
+    let _codec;
+    QueueItem.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.value != null && obj.value.byteLength > 0)) {
+                    w.uint32(10);
+                    w.bytes(obj.value);
+                }
+                if (obj.id != null) {
+                    w.uint32(18);
+                    w.string(obj.id);
+                }
+                if (obj.group != null) {
+                    w.uint32(26);
+                    w.string(obj.group);
+                }
+                if ((obj.priority != null && obj.priority !== 0)) {
+                    w.uint32(33);
+                    w.double(obj.priority);
+                }
+                if ((obj.time != null && obj.time !== 0)) {
+                    w.uint32(41);
+                    w.double(obj.time);
+                }
+                if ((obj.kind != null && obj.kind !== 0)) {
+                    w.uint32(48);
+                    w.uint32(obj.kind);
+                }
+                if ((obj.isDelayed != null && obj.isDelayed !== false)) {
+                    w.uint32(56);
+                    w.bool(obj.isDelayed);
+                }
+                if ((obj.number != null && obj.number !== 0)) {
+                    w.uint32(64);
+                    w.uint64Number(obj.number);
+                }
+                if ((obj.position != null && obj.position !== 0)) {
+                    w.uint32(72);
+                    w.uint64Number(obj.position);
+                }
+                if (obj.at != null) {
+                    w.uint32(81);
+                    w.double(obj.at);
+                }
+                if ((obj.isIdGenerated != null && obj.isIdGenerated !== false)) {
+                    w.uint32(88);
+                    w.bool(obj.isIdGenerated);
+                }
+                if ((obj.attempts != null && obj.attempts !== 0)) {
+                    w.uint32(97);
+                    w.double(obj.attempts);
+                }
+                if ((obj.crashes != null && obj.crashes !== 0)) {
+                    w.uint32(105);
+                    w.double(obj.crashes);
+                }
+                if (obj.error != null) {
+                    w.uint32(114);
+                    w.string(obj.error);
+                }
+                if ((obj.isFailed != null && obj.isFailed !== false)) {
+                    w.uint32(120);
+                    w.bool(obj.isFailed);
+                }
+                if ((obj.takes != null && obj.takes !== 0)) {
+                    w.uint32(129);
+                    w.double(obj.takes);
+                }
+                if ((obj.suspicion != null && obj.suspicion !== 0)) {
+                    w.uint32(137);
+                    w.double(obj.suspicion);
+                }
+                if ((obj.isTried != null && obj.isTried !== false)) {
+                    w.uint32(144);
+                    w.bool(obj.isTried);
+                }
+                if ((obj.keepsPlace != null && obj.keepsPlace !== false)) {
+                    w.uint32(152);
+                    w.bool(obj.keepsPlace);
+                }
+                if ((obj.claim != null && obj.claim !== 0)) {
+                    w.uint32(160);
+                    w.uint64Number(obj.claim);
+                }
+                if (obj.holder != null) {
+                    w.uint32(170);
+                    w.string(obj.holder);
+                }
+                if ((obj.isCounted != null && obj.isCounted !== false)) {
+                    w.uint32(176);
+                    w.bool(obj.isCounted);
+                }
+                if ((obj.isStarting != null && obj.isStarting !== false)) {
+                    w.uint32(184);
+                    w.bool(obj.isStarting);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    value: nothing,
+                    priority: 0,
+                    time: 0,
+                    kind: 0,
+                    isDelayed: false,
+                    number: 0,
+                    position: 0,
+                    isIdGenerated: false,
+                    attempts: 0,
+                    crashes: 0,
+                    isFailed: false,
+                    takes: 0,
+                    suspicion: 0,
+                    isTried: false,
+                    keepsPlace: false,
+                    claim: 0,
+                    isCounted: false,
+                    isStarting: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.value = reader.bytes();
+                            break;
+                        }
+                        case 2: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.group = reader.string();
+                            break;
+                        }
+                        case 4: {
+                            obj.priority = reader.double();
+                            break;
+                        }
+                        case 5: {
+                            obj.time = reader.double();
+                            break;
+                        }
+                        case 6: {
+                            obj.kind = reader.uint32();
+                            break;
+                        }
+                        case 7: {
+                            obj.isDelayed = reader.bool();
+                            break;
+                        }
+                        case 8: {
+                            obj.number = reader.uint64Number();
+                            break;
+                        }
+                        case 9: {
+                            obj.position = reader.uint64Number();
+                            break;
+                        }
+                        case 10: {
+                            obj.at = reader.double();
+                            break;
+                        }
+                        case 11: {
+                            obj.isIdGenerated = reader.bool();
+                            break;
+                        }
+                        case 12: {
+                            obj.attempts = reader.double();
+                            break;
+                        }
+                        case 13: {
+                            obj.crashes = reader.double();
+                            break;
+                        }
+                        case 14: {
+                            obj.error = reader.string();
+                            break;
+                        }
+                        case 15: {
+                            obj.isFailed = reader.bool();
+                            break;
+                        }
+                        case 16: {
+                            obj.takes = reader.double();
+                            break;
+                        }
+                        case 17: {
+                            obj.suspicion = reader.double();
+                            break;
+                        }
+                        case 18: {
+                            obj.isTried = reader.bool();
+                            break;
+                        }
+                        case 19: {
+                            obj.keepsPlace = reader.bool();
+                            break;
+                        }
+                        case 20: {
+                            obj.claim = reader.uint64Number();
+                            break;
+                        }
+                        case 21: {
+                            obj.holder = reader.string();
+                            break;
+                        }
+                        case 22: {
+                            obj.isCounted = reader.bool();
+                            break;
+                        }
+                        case 23: {
+                            obj.isStarting = reader.bool();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueItem.codec());
+    }
+    QueueItem.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueItem.codec(), opts);
+    }
+    QueueItem.decode = decode;
+})(QueueItem || (QueueItem = {}));
+export var QueueEnding;
+(function (QueueEnding) {
+    let _codec;
+    QueueEnding.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.kind != null && obj.kind !== 0)) {
+                    w.uint32(8);
+                    w.uint32(obj.kind);
+                }
+                if ((obj.item != null && obj.item !== 0)) {
+                    w.uint32(17);
+                    w.double(obj.item);
+                }
+                if ((obj.claim != null && obj.claim !== 0)) {
+                    w.uint32(25);
+                    w.double(obj.claim);
+                }
+                if ((obj.error != null && obj.error !== '')) {
+                    w.uint32(34);
+                    w.string(obj.error);
+                }
+                if ((obj.dueAt != null && obj.dueAt !== 0)) {
+                    w.uint32(41);
+                    w.double(obj.dueAt);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    kind: 0,
+                    item: 0,
+                    claim: 0,
+                    error: '',
+                    dueAt: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.kind = reader.uint32();
+                            break;
+                        }
+                        case 2: {
+                            obj.item = reader.double();
+                            break;
+                        }
+                        case 3: {
+                            obj.claim = reader.double();
+                            break;
+                        }
+                        case 4: {
+                            obj.error = reader.string();
+                            break;
+                        }
+                        case 5: {
+                            obj.dueAt = reader.double();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueEnding.codec());
+    }
+    QueueEnding.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueEnding.codec(), opts);
+    }
+    QueueEnding.decode = decode;
+})(QueueEnding || (QueueEnding = {}));
+export var QueueClaim;
+(function (QueueClaim) {
+    let _codec;
+    QueueClaim.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.count != null && obj.count !== 0)) {
+                    w.uint32(9);
+                    w.double(obj.count);
+                }
+                if (obj.limits != null) {
+                    w.uint32(18);
+                    QueueLimits.codec().encode(obj.limits, w);
+                }
+                if ((obj.groupConcurrency != null && obj.groupConcurrency !== 0)) {
+                    w.uint32(25);
+                    w.double(obj.groupConcurrency);
+                }
+                if (obj.rate != null) {
+                    w.uint32(34);
+                    QueueRate.codec().encode(obj.rate, w);
+                }
+                if (obj.admits != null && obj.admits.length > 0) {
+                    for (const value of obj.admits) {
+                        w.uint32(41);
+                        w.double(value);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    count: 0,
+                    groupConcurrency: 0,
+                    admits: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.count = reader.double();
+                            break;
+                        }
+                        case 2: {
+                            obj.limits = QueueLimits.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.limits
+                            });
+                            break;
+                        }
+                        case 3: {
+                            obj.groupConcurrency = reader.double();
+                            break;
+                        }
+                        case 4: {
+                            obj.rate = QueueRate.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.rate
+                            });
+                            break;
+                        }
+                        case 5: {
+                            if (opts.limits?.admits != null && obj.admits.length === opts.limits.admits) {
+                                throw new MaxLengthError('Decode error - repeated field "admits" had too many elements');
+                            }
+                            obj.admits.push(reader.double());
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueClaim.codec());
+    }
+    QueueClaim.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueClaim.codec(), opts);
+    }
+    QueueClaim.decode = decode;
+})(QueueClaim || (QueueClaim = {}));
+export var QueueLimits;
+(function (QueueLimits) {
+    let _codec;
+    QueueLimits.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.attempts != null && obj.attempts !== 0)) {
+                    w.uint32(9);
+                    w.double(obj.attempts);
+                }
+                if ((obj.maxCrashes != null && obj.maxCrashes !== 0)) {
+                    w.uint32(17);
+                    w.double(obj.maxCrashes);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    attempts: 0,
+                    maxCrashes: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.attempts = reader.double();
+                            break;
+                        }
+                        case 2: {
+                            obj.maxCrashes = reader.double();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueLimits.codec());
+    }
+    QueueLimits.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueLimits.codec(), opts);
+    }
+    QueueLimits.decode = decode;
+})(QueueLimits || (QueueLimits = {}));
+export var QueueRate;
+(function (QueueRate) {
+    let _codec;
+    QueueRate.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.count != null && obj.count !== 0)) {
+                    w.uint32(9);
+                    w.double(obj.count);
+                }
+                if ((obj.perMs != null && obj.perMs !== 0)) {
+                    w.uint32(17);
+                    w.double(obj.perMs);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    count: 0,
+                    perMs: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.count = reader.double();
+                            break;
+                        }
+                        case 2: {
+                            obj.perMs = reader.double();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueRate.codec());
+    }
+    QueueRate.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueRate.codec(), opts);
+    }
+    QueueRate.decode = decode;
+})(QueueRate || (QueueRate = {}));
+export var QueueOccurrence;
+(function (QueueOccurrence) {
+    let _codec;
+    QueueOccurrence.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.id != null && obj.id !== '')) {
+                    w.uint32(10);
+                    w.string(obj.id);
+                }
+                if ((obj.revision != null && obj.revision !== 0)) {
+                    w.uint32(17);
+                    w.double(obj.revision);
+                }
+                if (obj.at != null) {
+                    w.uint32(25);
+                    w.double(obj.at);
+                }
+                if (obj.next != null) {
+                    w.uint32(33);
+                    w.double(obj.next);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    id: '',
+                    revision: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.revision = reader.double();
+                            break;
+                        }
+                        case 3: {
+                            obj.at = reader.double();
+                            break;
+                        }
+                        case 4: {
+                            obj.next = reader.double();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueOccurrence.codec());
+    }
+    QueueOccurrence.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueOccurrence.codec(), opts);
+    }
+    QueueOccurrence.decode = decode;
+})(QueueOccurrence || (QueueOccurrence = {}));
+export var QueueSchedule;
+(function (QueueSchedule) {
+    let _codec;
+    QueueSchedule.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.value != null && obj.value.byteLength > 0)) {
+                    w.uint32(10);
+                    w.bytes(obj.value);
+                }
+                if ((obj.id != null && obj.id !== '')) {
+                    w.uint32(18);
+                    w.string(obj.id);
+                }
+                if (obj.group != null) {
+                    w.uint32(26);
+                    w.string(obj.group);
+                }
+                if ((obj.priority != null && obj.priority !== 0)) {
+                    w.uint32(33);
+                    w.double(obj.priority);
+                }
+                if ((obj.rule != null && obj.rule !== '')) {
+                    w.uint32(42);
+                    w.string(obj.rule);
+                }
+                if (obj.next != null) {
+                    w.uint32(49);
+                    w.double(obj.next);
+                }
+                if ((obj.revision != null && obj.revision !== 0)) {
+                    w.uint32(56);
+                    w.uint64Number(obj.revision);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    value: nothing,
+                    id: '',
+                    priority: 0,
+                    rule: '',
+                    revision: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.value = reader.bytes();
+                            break;
+                        }
+                        case 2: {
+                            obj.id = reader.string();
+                            break;
+                        }
+                        case 3: {
+                            obj.group = reader.string();
+                            break;
+                        }
+                        case 4: {
+                            obj.priority = reader.double();
+                            break;
+                        }
+                        case 5: {
+                            obj.rule = reader.string();
+                            break;
+                        }
+                        case 6: {
+                            obj.next = reader.double();
+                            break;
+                        }
+                        case 7: {
+                            obj.revision = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueSchedule.codec());
+    }
+    QueueSchedule.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueSchedule.codec(), opts);
+    }
+    QueueSchedule.decode = decode;
+})(QueueSchedule || (QueueSchedule = {}));
+export var QueueConsumer;
+(function (QueueConsumer) {
+    let _codec;
+    QueueConsumer.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.about != null && obj.about !== '')) {
+                    w.uint32(10);
+                    w.string(obj.about);
+                }
+                if ((obj.concurrency != null && obj.concurrency !== 0)) {
+                    w.uint32(17);
+                    w.double(obj.concurrency);
+                }
+                if ((obj.session != null && obj.session !== 0)) {
+                    w.uint32(24);
+                    w.uint64Number(obj.session);
+                }
+                if ((obj.number != null && obj.number !== 0)) {
+                    w.uint32(32);
+                    w.uint64Number(obj.number);
+                }
+                if ((obj.turn != null && obj.turn !== 0)) {
+                    w.uint32(40);
+                    w.uint64Number(obj.turn);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    about: '',
+                    concurrency: 0,
+                    session: 0,
+                    number: 0,
+                    turn: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.about = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.concurrency = reader.double();
+                            break;
+                        }
+                        case 3: {
+                            obj.session = reader.uint64Number();
+                            break;
+                        }
+                        case 4: {
+                            obj.number = reader.uint64Number();
+                            break;
+                        }
+                        case 5: {
+                            obj.turn = reader.uint64Number();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueConsumer.codec());
+    }
+    QueueConsumer.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueConsumer.codec(), opts);
+    }
+    QueueConsumer.decode = decode;
+})(QueueConsumer || (QueueConsumer = {}));
+export var QueueGroup;
+(function (QueueGroup) {
+    let _codec;
+    QueueGroup.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if (obj.name != null) {
+                    w.uint32(10);
+                    w.string(obj.name);
+                }
+                if ((obj.turn != null && obj.turn !== 0)) {
+                    w.uint32(16);
+                    w.uint64Number(obj.turn);
+                }
+                if (obj.rate != null) {
+                    w.uint32(26);
+                    QueueRate.codec().encode(obj.rate, w);
+                }
+                if (obj.starts != null && obj.starts.length > 0) {
+                    for (const value of obj.starts) {
+                        w.uint32(33);
+                        w.double(value);
+                    }
+                }
+                if ((obj.unstamped != null && obj.unstamped !== 0)) {
+                    w.uint32(40);
+                    w.uint32(obj.unstamped);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    turn: 0,
+                    starts: [],
+                    unstamped: 0
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.name = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.turn = reader.uint64Number();
+                            break;
+                        }
+                        case 3: {
+                            obj.rate = QueueRate.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.rate
+                            });
+                            break;
+                        }
+                        case 4: {
+                            if (opts.limits?.starts != null && obj.starts.length === opts.limits.starts) {
+                                throw new MaxLengthError('Decode error - repeated field "starts" had too many elements');
+                            }
+                            obj.starts.push(reader.double());
+                            break;
+                        }
+                        case 5: {
+                            obj.unstamped = reader.uint32();
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueGroup.codec());
+    }
+    QueueGroup.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueGroup.codec(), opts);
+    }
+    QueueGroup.decode = decode;
+})(QueueGroup || (QueueGroup = {}));
+export var QueuePart;
+(function (QueuePart) {
+    let _codec;
+    QueuePart.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.path != null && obj.path !== '')) {
+                    w.uint32(10);
+                    w.string(obj.path);
+                }
+                if ((obj.isPaused != null && obj.isPaused !== false)) {
+                    w.uint32(16);
+                    w.bool(obj.isPaused);
+                }
+                if (obj.group != null) {
+                    w.uint32(26);
+                    QueueGroup.codec().encode(obj.group, w);
+                }
+                if (obj.consumer != null) {
+                    w.uint32(34);
+                    QueueConsumer.codec().encode(obj.consumer, w);
+                }
+                if (obj.schedule != null) {
+                    w.uint32(42);
+                    QueueSchedule.codec().encode(obj.schedule, w);
+                }
+                if (obj.item != null) {
+                    w.uint32(50);
+                    QueueItem.codec().encode(obj.item, w);
+                }
+                if (obj.successor != null) {
+                    w.uint32(58);
+                    QueueItem.codec().encode(obj.successor, w);
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    path: '',
+                    isPaused: false
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.path = reader.string();
+                            break;
+                        }
+                        case 2: {
+                            obj.isPaused = reader.bool();
+                            break;
+                        }
+                        case 3: {
+                            obj.group = QueueGroup.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.group
+                            });
+                            break;
+                        }
+                        case 4: {
+                            obj.consumer = QueueConsumer.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.consumer
+                            });
+                            break;
+                        }
+                        case 5: {
+                            obj.schedule = QueueSchedule.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.schedule
+                            });
+                            break;
+                        }
+                        case 6: {
+                            obj.item = QueueItem.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.item
+                            });
+                            break;
+                        }
+                        case 7: {
+                            obj.successor = QueueItem.codec().decode(reader, reader.uint32(), {
+                                limits: opts.limits?.successor
+                            });
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueuePart.codec());
+    }
+    QueuePart.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueuePart.codec(), opts);
+    }
+    QueuePart.decode = decode;
+})(QueuePart || (QueuePart = {}));
+export var QueueOutcome;
+(function (QueueOutcome) {
+    let _codec;
+    QueueOutcome.codec = () => {
+        if (_codec == null) {
+            _codec = message((obj, w, opts = {}) => {
+                if (opts.lengthDelimited !== false) {
+                    w.fork();
+                }
+                if ((obj.codes != null && obj.codes.byteLength > 0)) {
+                    w.uint32(10);
+                    w.bytes(obj.codes);
+                }
+                if (obj.claimed != null && obj.claimed.length > 0) {
+                    for (const value of obj.claimed) {
+                        w.uint32(16);
+                        w.uint64Number(value);
+                    }
+                }
+                if (obj.dropped != null && obj.dropped.length > 0) {
+                    for (const value of obj.dropped) {
+                        w.uint32(24);
+                        w.uint64Number(value);
+                    }
+                }
+                if (opts.lengthDelimited !== false) {
+                    w.ldelim();
+                }
+            }, (reader, length, opts = {}) => {
+                const obj = {
+                    codes: nothing,
+                    claimed: [],
+                    dropped: []
+                };
+                const end = length == null ? reader.len : reader.pos + length;
+                while (reader.pos < end) {
+                    const tag = reader.uint32();
+                    switch (tag >>> 3) {
+                        case 1: {
+                            obj.codes = reader.bytes();
+                            break;
+                        }
+                        case 2: {
+                            if (opts.limits?.claimed != null && obj.claimed.length === opts.limits.claimed) {
+                                throw new MaxLengthError('Decode error - repeated field "claimed" had too many elements');
+                            }
+                            obj.claimed.push(reader.uint64Number());
+                            break;
+                        }
+                        case 3: {
+                            if (opts.limits?.dropped != null && obj.dropped.length === opts.limits.dropped) {
+                                throw new MaxLengthError('Decode error - repeated field "dropped" had too many elements');
+                            }
+                            obj.dropped.push(reader.uint64Number());
+                            break;
+                        }
+                        default: {
+                            reader.skipType(tag & 7);
+                            break;
+                        }
+                    }
+                }
+                return obj;
+            });
+        }
+        return _codec;
+    };
+    function encode(obj) {
+        return encodeMessage(obj, QueueOutcome.codec());
+    }
+    QueueOutcome.encode = encode;
+    function decode(buf, opts) {
+        return decodeMessage(buf, QueueOutcome.codec(), opts);
+    }
+    QueueOutcome.decode = decode;
+})(QueueOutcome || (QueueOutcome = {}));

@@ -1,0 +1,164 @@
+/** Describes why an action or a record is invalid in any state. Every replica checks each action. */
+import { type Limits, maxLimits, maxTtlMs } from '../limits.ts'
+import { isNumber } from '../wire/ranges.ts'
+import {
+  type Claim,
+  type Ending,
+  maxQueueBatch,
+  type Occurrence,
+  type QueueAction,
+  type SavedItem,
+  type WorkAction,
+} from './operation.ts'
+import type { Consumer, Content, Item, Put, Rate, Schedule } from './records.ts'
+
+type Problem = string | undefined
+
+/** V8 hashes a string of 16,384 characters or more by its length alone. */
+const maxTextLength = 16_000
+const maxAboutLength = 1_024
+const maxPriority = 100
+
+/** The caller checks the steps, and the size of the whole operation. */
+export function actionProblem(action: QueueAction, { valueBytes }: Limits): Problem {
+  switch (action.type) {
+    case 'put':
+      if (action.steps.length > 0 && action.puts.length !== 1)
+        return `a transaction commits with one put, got ${action.puts.length}`
+      return (
+        limitProblem('capacity', action.capacity ?? 0, 0) ??
+        listProblem('puts', action.puts, (put) => putProblem(put, valueBytes))
+      )
+    case 'import':
+      // An item that is already stored must convert, even if `valueBytes` has been lowered since.
+      return listProblem('items', action.items, savedProblem)
+    case 'work':
+      return workProblem(action)
+    case 'retry':
+      return timeProblem(action.now) ?? listProblem('ids', action.ids, textProblem)
+    case 'remove':
+    case 'delete-schedules':
+      return listProblem('ids', action.ids, textProblem)
+    case 'trim':
+      return limitProblem('count', action.count ?? 0, 0) ?? timeProblem(action.until)
+    case 'set-schedules':
+      return listProblem('schedules', action.schedules, (one) => scheduleProblem(one, valueBytes))
+    default:
+      return undefined
+  }
+}
+
+export function putProblem(put: Put, valueBytes = maxLimits.valueBytes): Problem {
+  return contentProblem(put, valueBytes) ?? timeProblem(put.time)
+}
+
+/** Checks the fields that a saved item and a stored one share. */
+export function savedProblem(item: SavedItem | Item): Problem {
+  if (item.isIdGenerated && item.id === undefined) return 'an item with a generated id needs an id'
+  return (
+    contentProblem(item, maxLimits.valueBytes) ??
+    timeProblem(item.time) ??
+    timeProblem(item.at) ??
+    numberProblem(item.attempts) ??
+    numberProblem(item.crashes) ??
+    textProblem(item.error)
+  )
+}
+
+export function scheduleProblem(
+  schedule: Omit<Schedule, 'revision'>,
+  valueBytes = maxLimits.valueBytes,
+): Problem {
+  const { rule, next } = schedule
+  return contentProblem(schedule, valueBytes) ?? textProblem(rule) ?? timeProblem(next)
+}
+
+export function listingProblem(listing: Pick<Consumer, 'about' | 'concurrency'>): Problem {
+  const { about, concurrency } = listing
+  return textProblem(about, maxAboutLength) ?? limitProblem('concurrency', concurrency, 0)
+}
+
+export function rateProblem(rate: Rate | undefined): Problem {
+  if (rate === undefined) return undefined
+  if (rate.perMs > 0 && rate.perMs <= maxTtlMs) return limitProblem('rate.count', rate.count, 1)
+  return `rate.perMs must be above 0 and at most ${maxTtlMs}, got ${rate.perMs}`
+}
+
+function workProblem(action: WorkAction): Problem {
+  const { listing, claim } = action
+  return (
+    numberProblem(action.consumer) ??
+    timeProblem(action.now) ??
+    numberProblem(action.startedThrough) ??
+    (listing && listingProblem(listing)) ??
+    listProblem('occurrences', action.occurrences, occurrenceProblem) ??
+    listProblem('endings', action.endings, endingProblem) ??
+    (claim && claimProblem(claim))
+  )
+}
+
+function occurrenceProblem({ id, revision, at, next }: Occurrence): Problem {
+  return textProblem(id) ?? numberProblem(revision) ?? timeProblem(at) ?? timeProblem(next)
+}
+
+function endingProblem(ending: Ending): Problem {
+  return (
+    numberProblem(ending.item) ??
+    numberProblem(ending.claim) ??
+    ('error' in ending ? textProblem(ending.error) : undefined) ??
+    (ending.type === 'back-off' ? timeProblem(ending.dueAt) : undefined)
+  )
+}
+
+function claimProblem({ count, limits, groupConcurrency, rate, admits }: Claim): Problem {
+  if (!isNumber(count) || count > maxQueueBatch)
+    return `a claim may ask for 0 to ${maxQueueBatch} items, got ${count}`
+  return (
+    limitProblem('attempts', limits?.attempts ?? 1, 1) ??
+    limitProblem('maxCrashes', limits?.maxCrashes ?? 1, 1) ??
+    limitProblem('group.concurrency', groupConcurrency, 1) ??
+    rateProblem(rate) ??
+    listProblem('admitted items', admits, numberProblem)
+  )
+}
+
+function contentProblem({ value, id, group, priority }: Content, valueBytes: number): Problem {
+  if (value.length > valueBytes)
+    return `a value may have at most ${valueBytes} bytes, got ${value.length}`
+  if (!Number.isInteger(priority) || Math.abs(priority) > maxPriority)
+    return `a priority must be a whole number from -${maxPriority} to ${maxPriority}, got ${priority}`
+  return textProblem(id) ?? textProblem(group)
+}
+
+function listProblem<T>(name: string, list: readonly T[], check: (one: T) => Problem): Problem {
+  if (list.length > maxQueueBatch)
+    return `an action may have at most ${maxQueueBatch} ${name}, got ${list.length}`
+  for (const one of list) {
+    const problem = check(one)
+    if (problem !== undefined) return problem
+  }
+  return undefined
+}
+
+/** The wire would change an unpaired surrogate, so the submitter's replica would differ. */
+function textProblem(text = '', maxLength = maxTextLength): Problem {
+  if (text.length > maxLength)
+    return `a text may have at most ${maxLength} characters, got ${text.length}`
+  return text.isWellFormed() ? undefined : 'a text must not have an unpaired surrogate'
+}
+
+function timeProblem(time = 0): Problem {
+  return Number.isFinite(time) ? undefined : `a time must be a finite number, got ${time}`
+}
+
+function numberProblem(number: number): Problem {
+  return isNumber(number)
+    ? undefined
+    : `expected a whole number that is not negative, got ${number}`
+}
+
+/** A limit may be infinite. */
+function limitProblem(name: string, limit: number, min: number): Problem {
+  if (limit >= min && Math.floor(limit) === limit) return undefined
+  return `${name} must be a whole number of at least ${min}, got ${limit}`
+}
