@@ -56,13 +56,12 @@ export { type Semaphore, type SemaphoreOptions, semaphore } from './locks/semaph
 export type { ForceReleaseOptions } from './locks/wait-queue.ts'
 export { type RecipeKey, type RecipeKind, recipeKeys } from './names/recipe-keys.ts'
 export type { KeyPeer, KeyState } from './peer/key-peer.ts'
-export type { ItemFilter, QueueItem, QueueItemState } from './queue/listing.ts'
+export type { ItemFilter, QueueCounts, QueueItem, QueueItemState } from './queue/listing.ts'
 export type {
   CountsOptions,
   FailedItem,
   FailedOptions,
   ListOptions,
-  QueueCounts,
 } from './queue/management.ts'
 export type { PutOptions } from './queue/put/options.ts'
 export {
@@ -74,9 +73,10 @@ export {
   type WorkQueue,
 } from './queue/queue.ts'
 export type { Calendar, CatchUp, Interval, Schedule } from './queue/schedules/occurrences.ts'
-export type { TakenItem } from './queue/taken-item.ts'
+export type { TakenItem } from './queue/take/taken-item.ts'
 export type {
   FailedAttempt,
+  GroupLimits,
   KeepFailed,
   ProcessOptions,
   QueueHandler,

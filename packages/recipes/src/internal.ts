@@ -13,11 +13,13 @@ export {
 } from './locks/rules.ts'
 export { joinTwins, keysOfContender } from './locks/twins.ts'
 export { shortPath } from './names/recipe-keys.ts'
-export { retryFailedItems } from './queue/retry.ts'
 export { describeSchedule } from './queue/schedules/timing.ts'
+export { retryFailedItems } from './queue/writes/repairs.ts'
 export {
+  type QueueGroupStatus,
   type QueueItemStatus,
   type QueueWorkerStatus,
+  queueGroups,
   queueHead,
   queueItems,
   queueStatus,

@@ -1,12 +1,12 @@
 /** How a queue turns its items into bytes and back. */
 
-import { type KeyValue, QuorateError, stringifyJson } from '@quorate/peer'
+import { QuorateError, stringifyJson } from '@quorate/peer'
 import { type Codec, jsonCodec, textCodec } from '@quorate/peer/stateless'
 
 export interface Encoding<T> {
   /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the queue */
   readonly encode: (value: T, path: string) => Uint8Array
-  /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the item */
+  /** @throws QuorateError ERR_QUORATE_VALUE; `path` names the queue */
   readonly decode: (bytes: Uint8Array, path: string) => T
 }
 
@@ -16,7 +16,8 @@ export const bytesEncoding: Encoding<Uint8Array> = {
     const view = typeof value === 'string' ? 'text.put for a string' : 'json.put for other data'
     throw valueError(path, `an item of ${path} must be a Uint8Array; use the queue's ${view}`)
   },
-  decode: (bytes) => bytes,
+  // The replica's own bytes must not change.
+  decode: (bytes) => new Uint8Array(bytes),
 }
 
 export const textEncoding: Encoding<string> = {
@@ -51,19 +52,18 @@ function decoderOf<T>(codec: Codec, format: string): Encoding<T>['decode'] {
     try {
       return codec.decode(path, bytes) as T
     } catch {
-      throw valueError(path, `the item ${path} is not ${format}; read its \`bytes\``)
+      throw valueError(path, `an item of ${path} is not ${format}; read its \`bytes\``)
     }
   }
 }
 
-/** Gives `target` the key's decoded `value`. If the key does not decode, reading `value` throws. */
+/** Gives `target` the decoded `value`. If that fails, reading `value` throws. */
 export function withValue<Target extends object, T>(
   target: Target,
-  key: KeyValue,
-  decode: Encoding<T>['decode'],
+  decode: () => T,
 ): Target & { readonly value: T } {
   try {
-    return Object.assign(target, { value: decode(key.value, key.path) })
+    return Object.assign(target, { value: decode() })
   } catch (error) {
     const get = () => {
       throw error

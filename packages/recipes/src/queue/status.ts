@@ -1,20 +1,19 @@
 /** Read-only views of queues for tools. They read the local replica, and work on any peer. */
-import { requireFields } from '@quorate/peer/stateless'
-import { checkName, checkPeer, type RecipePeer } from '../arguments.ts'
-import { entriesIn } from '../ephemeral/entry.ts'
-import { peerLabelOf, recordIn, recordOf } from '../keys/json.ts'
+import { type Group, type Item, type Queue, requireFields } from '@quorate/peer/stateless'
+import { checkPeer, type RecipePeer, requireWhole } from '../arguments.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { dueClockOf } from '../peer/due-clock.ts'
-import { QueueKeys, type StoredItem } from './keys.ts'
-import { timeOf } from './labels.ts'
+import { portOf } from './address.ts'
+import { aboutOf } from './consumer/about.ts'
 import {
   checkFilter,
+  countItems,
   describeItem,
   type ItemFilter,
-  type ListedItem,
   listItems,
+  type QueueCounts,
   type QueueItem,
 } from './listing.ts'
-import type { QueueCounts } from './management.ts'
 
 /** One call of `process` that takes items. `id` and `name` are its peer's. */
 export interface QueueWorkerStatus {
@@ -24,22 +23,22 @@ export interface QueueWorkerStatus {
 }
 
 /** An item with what an operator needs besides. Times are milliseconds since 1970. */
-export interface QueueItemStatus extends QueueItem {
-  /** When a delayed item is due. */
+export interface QueueItemStatus extends Omit<QueueItem, 'dueAt'> {
+  /** When a delayed item gets its first or next attempt. */
   readonly dueAt: number | undefined
   readonly failedAt: number | undefined
-  /** The peer that holds an active item. A full store does not record it. */
+  /** The peer that holds an active item. */
   readonly holder: { readonly id: string; readonly name: string } | undefined
-  /** When a worker claimed an active item, if it has recorded that. */
+  /** When an active item was claimed. */
   readonly startedAt: number | undefined
-  /** The `timeoutMs` of that worker. */
+  /** The `timeoutMs` of its worker. */
   readonly timeoutMs: number | undefined
   /** Whether the handler still runs more than 3 s after its timeout. */
   readonly isOverdue: boolean
 }
 
 export interface QueueStatus extends QueueCounts {
-  /** In the order of their start. Those that started in a full store are missing. */
+  /** In the order of their start. */
   readonly workers: QueueWorkerStatus[]
   readonly isPaused: boolean
   /** Whether items are waiting without a pause, but no worker runs and no consumer holds an item. */
@@ -48,39 +47,48 @@ export interface QueueStatus extends QueueCounts {
   readonly overdue: QueueItemStatus[]
 }
 
+/** A group with waiting items. */
+export interface QueueGroupStatus extends QueueCounts {
+  readonly name: string
+  /** Since when its next item has been waiting, in milliseconds since 1970. */
+  readonly waitingSince: number
+  /**
+   * Why that item has not started: the queue is paused, an earlier item is in its backoff or waits after
+   * a crash, the group is at its concurrency or at its rate, or no worker has a free slot.
+   */
+  readonly reason: 'paused' | 'backoff' | 'crash' | 'concurrency' | 'rate' | 'slots'
+}
+
 /** Allows for a handler's cleanup, and for a difference between two clocks. */
 const overdueAfterMs = 3_000
 
 /** Returns the counts and workers of the queue with this name, and what keeps it from moving. */
 export function queueStatus(peer: RecipePeer, name: string): QueueStatus {
-  const keys = keysOf(peer, name)
-  const nowMs = dueClockOf(peer).now()
-  const counts = keys.counts(nowMs)
-  const workers = entriesIn(peer.state.local, keys.roster).map(({ peer: label, data }) => ({
-    ...label,
-    concurrency: numberIn(recordOf(data)?.concurrency) ?? 1,
-  }))
-  // A worker that is not on the roster either holds an item or waits in the line.
-  const isServed = workers.length > 0 || counts.active > 0 || keys.sizeOf(keys.workers) > 0
-  const overdue = [...keys.active()]
-    .filter((item) => holdOf(keys, item, nowMs).isOverdue)
-    .map((item) => statusOf(keys, describeItem(keys, item, nowMs), nowMs))
-  const { isPaused } = keys
-  const lacksWorker = counts.waiting > 0 && !isServed && !isPaused
+  const { queue, nowMs } = read(peer, name)
+  const counts = countItems(queue, nowMs)
+  const consumers = [...(queue?.consumers.values() ?? [])]
+  const workers = consumers.flatMap((consumer) => {
+    const { peer: label, isWorker } = aboutOf(consumer)
+    const { concurrency } = consumer
+    return label !== undefined && isWorker && concurrency > 0 ? { ...label, concurrency } : []
+  })
+  const overdue = queueItems(peer, name, { state: 'active' }).filter((item) => item.isOverdue)
+  const isPaused = queue?.isPaused ?? false
+  const lacksWorker = counts.waiting > 0 && consumers.length === 0 && !isPaused
   return { ...counts, workers, isPaused, lacksWorker, overdue }
 }
 
-/** Lists items as the queue's `list` does, with their times and holders. */
+/** Lists items as the queue's `list` does, with their times and holders. It skips `offset` items. */
 export function queueItems(
   peer: RecipePeer,
   name: string,
-  filter: ItemFilter = {},
+  filter: ItemFilter & { readonly offset?: number | undefined } = {},
 ): QueueItemStatus[] {
-  const keys = keysOf(peer, name)
-  requireFields(undefined, filter, ['state', 'limit'])
+  const { queue, nowMs } = read(peer, name)
+  requireFields(undefined, filter, ['state', 'group', 'limit', 'offset'])
   checkFilter(filter)
-  const nowMs = dueClockOf(peer).now()
-  return listItems(keys, filter, nowMs).map((item) => statusOf(keys, item, nowMs))
+  requireWhole('offset', filter.offset ?? 0, 0, Number.MAX_SAFE_INTEGER)
+  return listItems(queue, filter, nowMs).map((item) => statusOf(queue as Queue, item, nowMs))
 }
 
 /**
@@ -88,35 +96,56 @@ export function queueItems(
  * given back. It is undefined if no item is waiting.
  */
 export function queueHead(peer: RecipePeer, name: string): string | undefined {
-  const keys = keysOf(peer, name)
-  const [head] = listItems(keys, { state: 'waiting', limit: 1 }, dueClockOf(peer).now())
-  return head && `${head.stored.name} ${keys.counterOf(head.stored.name)?.version}`
+  const { queue, nowMs } = read(peer, name)
+  const [head] = listItems(queue, { state: 'waiting', limit: 1 }, nowMs)
+  return head && `${head.number} ${head.claim}`
 }
 
-function keysOf(peer: RecipePeer, name: string): QueueKeys {
+/** Returns up to `limit` of the groups that have waited longest, the longest first. */
+export function queueGroups(peer: RecipePeer, name: string, limit: number): QueueGroupStatus[] {
+  const { queue, nowMs } = read(peer, name)
+  if (queue === undefined) return []
+  const since = new Map<string | undefined, number>()
+  for (const { name, line } of queue.groups) if (line.first) since.set(name, line.first.time)
+  for (const { group, time } of queue.suspects)
+    since.set(group, Math.min(time, since.get(group) ?? time))
+  since.delete(undefined)
+  const longest = [...since].sort((a, b) => a[1] - b[1]).slice(0, limit) as [string, number][]
+  let concurrency = 1
+  for (const consumer of queue.consumers.values())
+    concurrency = Math.max(concurrency, aboutOf(consumer).groupConcurrency)
+  return longest.map(([name, waitingSince]) => {
+    const group = queue.groups.get(name) as Group
+    const reason = queue.isPaused ? 'paused' : reasonOf(group, concurrency)
+    return { name, ...countItems(queue, nowMs, name), waitingSince, reason }
+  })
+}
+
+function reasonOf(group: Group, concurrency: number): QueueGroupStatus['reason'] {
+  if (group.active >= concurrency) return 'concurrency'
+  if (group.blockers > 0 && (concurrency === 1 || group.line.size === 0))
+    return group.others?.values().some(({ state }) => state === 'waiting') ? 'crash' : 'backoff'
+  return group.isAtRate ? 'rate' : 'slots'
+}
+
+function read(peer: RecipePeer, name: string): { queue: Queue | undefined; nowMs: number } {
   checkPeer(peer)
-  return new QueueKeys(peer.state.local, checkName(name))
+  return { queue: portOf(peer).get(recipePath('queues', name)), nowMs: dueClockOf(peer).now() }
 }
 
-function statusOf(keys: QueueKeys, listed: ListedItem, nowMs: number): QueueItemStatus {
-  const { stored, ...item } = listed
-  const timeIf = (state: string) => (item.state === state && timeOf(stored.name)) || undefined
-  const times = { dueAt: timeIf('delayed'), failedAt: timeIf('failed') }
-  return { ...item, value: stored.key.value, ...times, ...holdOf(keys, stored, nowMs) }
-}
-
-function holdOf(
-  keys: QueueKeys,
-  { folder, name }: StoredItem,
-  nowMs: number,
-): Pick<QueueItemStatus, 'holder' | 'startedAt' | 'timeoutMs' | 'isOverdue'> {
-  const record = folder === 'items' ? recordIn(keys.holderOf(name)?.value) : undefined
-  const [startedAt, timeoutMs] = [numberIn(record?.startedAt), numberIn(record?.timeoutMs)]
-  const hasDeadline = startedAt !== undefined && timeoutMs !== undefined
-  const isOverdue = hasDeadline && nowMs > startedAt + timeoutMs + overdueAfterMs
-  return { holder: peerLabelOf(record?.peer), startedAt, timeoutMs, isOverdue }
-}
-
-function numberIn(value: unknown): number | undefined {
-  return typeof value === 'number' ? value : undefined
+function statusOf(queue: Queue, item: Item, nowMs: number): QueueItemStatus {
+  const described = describeItem(item, nowMs)
+  const timeIf = (state: string) => (described.state === state ? item.time : undefined)
+  const consumer = item.holder === undefined ? undefined : queue.consumers.get(item.holder)
+  const about = consumer && aboutOf(consumer)
+  const timeoutMs = about?.timeoutMs
+  return {
+    ...described,
+    dueAt: timeIf('delayed'),
+    failedAt: timeIf('failed'),
+    startedAt: timeIf('active'),
+    holder: about?.peer,
+    timeoutMs,
+    isOverdue: timeoutMs !== undefined && nowMs > item.time + timeoutMs + overdueAfterMs,
+  }
 }

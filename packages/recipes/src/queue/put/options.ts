@@ -1,13 +1,11 @@
 /** The options of `put`, and the item that a call makes of them. */
-import type { AbortOptions } from '@quorate/peer'
-import { requireRule } from '@quorate/peer/stateless'
+import { type AbortOptions, QuorateError } from '@quorate/peer'
+import { type Put, requireRule } from '@quorate/peer/stateless'
 import { checkOptions } from '../../arguments.ts'
 import { dueClockOf } from '../../peer/due-clock.ts'
-import type { KeyPeer } from '../../peer/key-peer.ts'
-import { isDelay, maxDelayMs } from '../delayed.ts'
-import type { QueueKeys } from '../keys.ts'
-import { checkId, newPlace } from '../labels.ts'
-import { addAt } from '../steps.ts'
+import { portOf, type QueueAddress } from '../address.ts'
+import { checkGroup, checkId, checkPriority, isDelay, maxDelayMs } from '../checks.ts'
+import type { Member } from '../writes/line.ts'
 
 export interface PutOptions extends AbortOptions {
   /** No consumer gets the item until this many milliseconds after the call. @default 0 */
@@ -22,40 +20,59 @@ export interface PutOptions extends AbortOptions {
    * - `'replace'`: replace the item's value and delay, and reset its attempts. An active item is
    *   replaced when its attempt ends, so the latest value runs once afterwards.
    *
-   * @default 'ignore'
+   * By default, the put changes nothing while the item is untried. Otherwise it replaces the item,
+   * which keeps its backoff and its crashes.
    */
   readonly ifExists?: 'ignore' | 'fail' | 'replace' | undefined
+  /** Up to 200 bytes. Groups take turns, and each runs its items in order. @default no group */
+  readonly group?: string | undefined
+  /** From -100 to 100. Of the items that may start, the highest goes first. @default 0 */
+  readonly priority?: number | undefined
+  /** A transaction of any view. It commits together with the item, or neither does. */
+  readonly transaction?: { readonly commit: () => Promise<unknown> } | undefined
 }
 
-export interface NewItem {
-  readonly value: Uint8Array
-  readonly id: string | undefined
-  readonly ifExists: NonNullable<PutOptions['ifExists']>
+export interface NewItem extends Member, Omit<Put, 'time' | 'isDelayed'> {
   /** Gives the time at which a delayed item is due. Confirm the clock first. */
   readonly dueMs: (() => number) | undefined
 }
 
+const delayRule = `a number of milliseconds from 0 to ${maxDelayMs}`
+const choices = [undefined, 'ignore', 'fail', 'replace']
+
 /** Validates the item early, and copies its value so that the caller can reuse its buffer. */
 export function checkedItem(
-  peer: KeyPeer,
-  keys: QueueKeys,
+  address: QueueAddress,
   encode: () => Uint8Array,
   options: PutOptions,
 ): NewItem {
-  checkOptions(options, 'delayMs', 'id', 'ifExists')
-  const { delayMs = 0, id, ifExists = 'ignore' } = options
-  const delayRule = `a number of milliseconds from 0 to ${maxDelayMs}`
+  checkOptions(options, 'delayMs', 'id', 'ifExists', 'group', 'priority', 'transaction')
+  const { delayMs = 0, id, ifExists, group, priority = 0, transaction } = options
   requireRule('delayMs', delayMs, isDelay(delayMs), delayRule)
   if (id !== undefined) checkId(id)
-  const isChoice = ifExists === 'ignore' || ifExists === 'fail' || ifExists === 'replace'
-  requireRule('ifExists', ifExists, isChoice, "'ignore', 'fail' or 'replace'")
-  const hasId = id !== undefined || ifExists === 'ignore'
+  requireRule('ifExists', ifExists, choices.includes(ifExists), "'ignore', 'fail' or 'replace'")
+  const hasId = id !== undefined || (ifExists ?? 'ignore') === 'ignore'
   requireRule('id', id, hasId, 'a string, because ifExists applies to the item with that id')
-  const value = encode()
-  // These steps are never committed. A delayed item's keys in `items` must be valid too.
-  const place = newPlace('items', 0, { id, attempts: 0 })
-  addAt(peer.state.transaction(), keys, { place, value })
-  const calledAt = delayMs > 0 ? dueClockOf(peer).stamp() : undefined
-  const dueMs = calledAt && (() => Math.ceil(calledAt() + delayMs))
-  return { value: new Uint8Array(value), id, ifExists, dueMs }
+  checkGroup(group)
+  checkPriority(priority)
+  const value = storable(address, encode())
+  const calledAt = delayMs > 0 ? dueClockOf(address.peer).stamp() : undefined
+  return {
+    value,
+    id,
+    group,
+    priority,
+    ifExists: ifExists ?? 'replace-tried',
+    dueMs: calledAt && (() => Math.ceil(calledAt() + delayMs)),
+    bytes: value.length + 3 * ((id?.length ?? 0) + (group?.length ?? 0)),
+    transaction,
+  }
+}
+
+/** Returns a copy of the value. @throws QuorateError ERR_QUORATE_VALUE_SIZE */
+export function storable({ peer, path }: QueueAddress, value: Uint8Array): Uint8Array {
+  const [size, limit] = [value.length, portOf(peer).limits().valueBytes]
+  if (size <= limit) return new Uint8Array(value)
+  const text = `an item of ${path} has ${size} bytes, above the limit of ${limit}; store it elsewhere, and put a reference`
+  throw new QuorateError('ERR_QUORATE_VALUE_SIZE', text, { path, size, limit })
 }

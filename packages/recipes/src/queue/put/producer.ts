@@ -1,57 +1,112 @@
 /** `put` and `tryPut`. */
-import type { KeyPeer } from '../../peer/key-peer.ts'
-import { peerTables } from '../../peer/peer-cache.ts'
+import { QuorateError } from '@quorate/peer'
+import { judge, type Put } from '@quorate/peer/stateless'
+import { Turn } from '../../contention/turn.ts'
+import { itemExistsError } from '../../errors.ts'
+import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
+import { refuseIfStopped } from '../../peer/end-of-peer.ts'
+import { Waiter } from '../../waiting/waiter.ts'
+import { portOf, type QueueAddress } from '../address.ts'
 import type { Encoding } from '../encodings.ts'
-import type { QueueKeys } from '../keys.ts'
-import { PutLine } from './line.ts'
+import { isNative, whenNative } from '../upgrade/gate.ts'
+import { joinLine, type LineRules } from '../writes/line.ts'
 import { checkedItem, type NewItem, type PutOptions } from './options.ts'
-import { warnIfOwnId } from './own-id.ts'
 
 export interface Producer<T> {
   /**
    * Resolves when the item, or an earlier one with its id, is in the queue. Waits while the queue is full.
    *
    * @throws OperationAbandonedError: the item may be in the queue, and `settled` gives the outcome;
-   * QuorateError ERR_QUORATE_ITEM_EXISTS with `ifExists: 'fail'`; the reason of `signal` while it waits;
-   * and what `state.set` throws
+   * QuorateError ERR_QUORATE_ITEM_EXISTS with `ifExists: 'fail'` or a `transaction`; the reason of
+   * `signal` while it waits; and what `state.set` and a transaction's `commit` throw
    */
   put: (value: T, options?: PutOptions) => Promise<void>
-  /** Returns false, and adds nothing, if the queue is full. */
+  /** Returns false, and commits nothing, if the queue is full. */
   tryPut: (value: T, options?: PutOptions) => Promise<boolean>
 }
 
-const linesOf = peerTables<PutLine>('put-lines')
+/** A put is one write, so a process that needs longer for its turn has stalled. */
+const maxWaitMs = 1_000
 
 export function producer<T>(
-  peer: KeyPeer,
-  keys: QueueKeys,
-  { capacity, encode }: { readonly capacity: number } & Pick<Encoding<T>, 'encode'>,
+  address: QueueAddress,
+  { capacity, encode }: { readonly capacity: number | undefined } & Pick<Encoding<T>, 'encode'>,
 ): Producer<T> {
-  const add = (item: NewItem, waits: boolean, signal: AbortSignal | undefined) => {
-    signal?.throwIfAborted()
-    const lines = linesOf(peer.state)
-    const name = `${waits} ${capacity} ${keys.folder}`
-    const open = lines.get(name)
-    if (open?.isLast) return open.add(item, signal)
-    const onEmpty = () => {
-      if (lines.get(name) === line) lines.delete(name)
-    }
-    const line = new PutLine(peer, keys, { capacity, waits, onEmpty })
-    lines.set(name, line)
-    return line.add(item, signal)
+  const { peer, path } = address
+  const add = async (value: T, options: PutOptions, waits: boolean) => {
+    const item = checkedItem(address, () => encode(value, path), options)
+    // Each capacity has its own line, because there may be space for one and not another.
+    const line = { name: `put ${waits} ${capacity} ${path}`, rules: rulesOf(address, capacity, waits) }
+    const code = await joinLine(address, line, item, options.signal)
+    if (code === 'exists' || (code === 'ignored' && item.transaction !== undefined))
+      throw itemExistsError(path, item.id as string)
+    if (code !== 'store-full') return code !== 'at-capacity'
+    const { bytes, bytesAtMost: limit } = peer.inspect().store
+    const text = `${path}: the item does not fit the store's limit of ${limit} bytes; let workers empty the queues, or delete keys or failed items`
+    throw new QuorateError('ERR_QUORATE_STORE_FULL', text, { size: bytes + item.bytes, limit })
   }
   return {
     async put(value, options = {}) {
-      const item = checkedItem(peer, keys, () => encode(value, keys.folder), options)
-      warnIfOwnId(peer, keys, options)
-      await add(item, true, options.signal)
+      await add(value, options, capacity !== undefined)
     },
-    async tryPut(value, options = {}) {
-      const item = checkedItem(peer, keys, () => encode(value, keys.folder), options)
-      warnIfOwnId(peer, keys, options)
-      const { signal } = options
-      await peer.state.sync({ signal })
-      return await add(item, false, signal)
+    tryPut: (value, options = {}) => add(value, options, false),
+  }
+}
+
+function rulesOf(
+  address: QueueAddress,
+  capacity: number | undefined,
+  waits: boolean,
+): LineRules<NewItem> {
+  const { peer, path } = address
+  return {
+    staysOn: waits ? 'at-capacity' : undefined,
+    actionOf(items) {
+      const now = Math.floor(dueClockOf(peer).now())
+      return { type: 'put', puts: items.map((item) => putOf(item, now)), capacity, steps: [] }
     },
+    async serve(items, signal, send) {
+      if (!isNative(peer, path)) await whenNative(peer, path, { signal })
+      if (items.some(({ dueMs }) => dueMs)) await confirmClock(dueClockOf(peer), signal)
+      if (capacity === undefined || !waits) return void (await send(items.length))
+      const first = putOf(items[0] as NewItem, 0)
+      const space = () => spaceFor(address, first, capacity)
+      // Without turns, the producer nearest to the leader would get all the space.
+      using turn = new Turn(peer.state, { path, maxWaitMs, signal })
+      for (;;) {
+        await untilSpace(address, space, signal)
+        await turn.wait(() => space() > 0)
+        if (space() === 0) continue
+        if (await send(space())) return
+        turn.lost()
+      }
+    },
+  }
+}
+
+function putOf({ value, id, group, priority, ifExists, dueMs }: NewItem, now: number): Put {
+  const isDelayed = dueMs !== undefined
+  return { value, id, group, priority, ifExists, time: dueMs?.() ?? now, isDelayed }
+}
+
+/** How many puts are worth sending, as far as this replica knows. */
+function spaceFor({ peer, path }: QueueAddress, first: Put, capacity: number): number {
+  const queue = portOf(peer).get(path)
+  if (queue === undefined) return capacity
+  if (judge(queue, first, capacity) === 'at-capacity') return 0
+  return Math.max(1, capacity - queue.items.size + queue.failed.size)
+}
+
+async function untilSpace(
+  { peer, path }: QueueAddress,
+  space: () => number,
+  signal: AbortSignal | undefined,
+): Promise<void> {
+  const waiter = new Waiter({ signal, isContinuous: true })
+  using _ = { [Symbol.dispose]: portOf(peer).watch(path, waiter.wake) }
+  while (space() === 0) {
+    await refuseIfStopped(peer, signal)
+    await waiter.wait()
+    signal?.throwIfAborted()
   }
 }

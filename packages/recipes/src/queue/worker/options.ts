@@ -1,15 +1,18 @@
 /** The options of `process`, and the argument of its handler. */
 
-import { maxTimerMs, requireFields, requireRule } from '@quorate/peer/stateless'
+import { maxTimerMs, type Rate, requireFields, requireRule } from '@quorate/peer/stateless'
 import { requireWhole } from '../../arguments.ts'
 import { policies } from '../../jobs/policy.ts'
-import type { Label } from '../labels.ts'
 
 /** One attempt at an item. */
 export interface QueueJob<T = Uint8Array> {
   readonly value: T
   /** The id that `put` was given. */
   readonly id: string | undefined
+  readonly group: string | undefined
+  readonly priority: number
+  /** When the occurrence of a schedule was due. Undefined for an item from `put`. */
+  readonly at: Date | undefined
   /** Counts from 1. Work on the item may have begun before, even at 1, if a drain interrupted it. */
   readonly attempt: number
   /**
@@ -42,14 +45,22 @@ export interface KeepFailed {
   readonly ms?: number | undefined
 }
 
+/** Limits on each group, in the whole cluster. Pass the same ones to every worker. */
+export interface GroupLimits {
+  /** How many items of a group may be active, up to 1,000. Only 1 keeps their order. @default 1 */
+  readonly concurrency?: number | undefined
+  /** At most `count` (up to 10,000) attempts of a group start in any `perMs`. @default no limit */
+  readonly rate?: { readonly count: number; readonly perMs: number } | undefined
+}
+
 export interface ProcessOptions {
   /** How many items this worker handles at once, up to 1,000. @default 1 */
   readonly concurrency?: number | undefined
-  /** How often an item is tried before it is kept as failed, up to 1,000. @default 3 */
+  /** How often an item is tried before it is kept as failed, up to 1,000. @default 20 */
   readonly attempts?: number | undefined
   /**
    * Keeps an item as failed after this many attempts in a row without a result, up to 1,000: its
-   * process crashed, stalled or stopped. Refunded attempts do not count. @default no limit
+   * process crashed, stalled or stopped. Refunded attempts do not count. @default 3
    */
   readonly maxCrashes?: number | undefined
   /**
@@ -62,15 +73,19 @@ export interface ProcessOptions {
   readonly keepFailed?: KeepFailed | undefined
   /** Aborts the handler's signal and fails the attempt after this time. @default no limit */
   readonly timeoutMs?: number | undefined
+  /** They do not apply to items without a group. */
+  readonly group?: GroupLimits | undefined
 }
 
 export interface WorkerSettings {
   readonly concurrency: number
   readonly attempts: number
-  readonly maxCrashes: number | undefined
+  readonly maxCrashes: number
   readonly backoffMs: NonNullable<ProcessOptions['backoffMs']>
   readonly keepFailed: KeepFailed | undefined
   readonly timeoutMs: number | undefined
+  readonly groupConcurrency: number
+  readonly rate: Rate | undefined
 }
 
 /** @throws QuorateError ERR_QUORATE_OPTION */
@@ -84,24 +99,29 @@ export function checkedSettings(handler: unknown, options: ProcessOptions): Work
     'backoffMs',
     'timeoutMs',
     'keepFailed',
+    'group',
   ])
-  const { concurrency = 1, attempts = 3, maxCrashes, timeoutMs } = options
+  const { concurrency = 1, attempts = 20, maxCrashes = 3, timeoutMs, group = {} } = options
   const { backoffMs = policies.queue.backoff.firstMs } = options
   requireWhole('concurrency', concurrency, 1, 1_000)
   requireWhole('attempts', attempts, 1, 1_000)
-  if (maxCrashes !== undefined) requireWhole('maxCrashes', maxCrashes, 1, 1_000)
+  requireWhole('maxCrashes', maxCrashes, 1, 1_000)
   if (typeof backoffMs !== 'function') requireWhole('backoffMs', backoffMs, 0, maxTimerMs)
   if (timeoutMs !== undefined) requireWhole('timeoutMs', timeoutMs, 1, maxTimerMs)
   const keepFailed = options.keepFailed === undefined ? undefined : checkedKeep(options.keepFailed)
-  return { concurrency, attempts, maxCrashes, backoffMs, timeoutMs, keepFailed }
+  return { concurrency, attempts, maxCrashes, backoffMs, timeoutMs, keepFailed, ...checkedGroup(group) }
 }
 
-/**
- * The number of the item's last attempt, unless an attempt until then has a result. A result moves
- * the item to a new key, so only attempts beyond its label's count toward `maxCrashes`.
- */
-export function lastAttemptOf({ attempts, maxCrashes }: WorkerSettings, label: Label): number {
-  return Math.min(attempts, label.attempts + (maxCrashes ?? attempts))
+function checkedGroup(group: GroupLimits): Pick<WorkerSettings, 'groupConcurrency' | 'rate'> {
+  requireFields('group', group, ['concurrency', 'rate'])
+  const { concurrency = 1, rate } = group
+  requireWhole('group.concurrency', concurrency, 1, 1_000)
+  if (rate === undefined) return { groupConcurrency: concurrency, rate }
+  requireFields('group.rate', rate, ['count', 'perMs'])
+  const { count, perMs } = rate
+  requireWhole('group.rate.count', count, 1, 10_000)
+  requireWhole('group.rate.perMs', perMs, 1, maxTimerMs)
+  return { groupConcurrency: concurrency, rate: { count, perMs } }
 }
 
 function checkedKeep(keep: KeepFailed): KeepFailed {

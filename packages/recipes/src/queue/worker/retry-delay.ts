@@ -2,7 +2,7 @@
 import { backoffAfter } from '../../jobs/backoff.ts'
 import { policies } from '../../jobs/policy.ts'
 import { textOf } from '../../warning.ts'
-import { isDelay, maxDelayMs } from '../delayed.ts'
+import { isDelay, maxDelayMs } from '../checks.ts'
 import type { FailedAttempt, WorkerSettings } from './options.ts'
 
 /** Returns the delay before the next attempt, or false if there is none. Never throws. */

@@ -1,0 +1,70 @@
+/** Retries and removes items by their ids. */
+import type { AbortOptions } from '@quorate/peer'
+import { maxQueueBatch } from '@quorate/peer/stateless'
+import { checkOptions, checkPeer } from '../../arguments.ts'
+import { recipePath } from '../../names/recipe-keys.ts'
+import { dueClockOf } from '../../peer/due-clock.ts'
+import type { KeyPeer } from '../../peer/key-peer.ts'
+import { portOf, type QueueAddress } from '../address.ts'
+import { checkId } from '../checks.ts'
+import { whenNative } from '../upgrade/gate.ts'
+import { joinLine, type LineRules } from './line.ts'
+
+/** Resolves with whether there was such an item. Concurrent calls share their writes. */
+export async function changeItem(
+  address: QueueAddress,
+  type: 'retry' | 'remove',
+  id: string,
+  options: AbortOptions,
+): Promise<boolean> {
+  checkId(id)
+  checkOptions(options)
+  const { peer, path } = address
+  const rules: LineRules<{ readonly id: string; readonly bytes: number }> = {
+    actionOf(members) {
+      const ids = members.map((member) => member.id)
+      return type === 'remove' ? { type, ids } : { type, ids, now: nowOf(peer) }
+    },
+    async serve(members, signal, send) {
+      await whenNative(peer, path, { signal })
+      await send(members.length)
+    },
+  }
+  const line = { name: `${type} ${path}`, rules }
+  return (await joinLine(address, line, { id, bytes: 0 }, options.signal)) === 'done'
+}
+
+/** Runs one request to the cluster, and chooses its signal. */
+type Ask = <T>(request: (options: AbortOptions) => Promise<T>) => Promise<T>
+
+/**
+ * Does what `retry` does for every item that has failed so far, oldest first, and resolves with their
+ * ids. It ends even if they fail again at once. After an error, the items before it stay retried.
+ * Pass `ask` in place of a signal, to limit each request instead of the whole call.
+ *
+ * @throws what `state.set` throws
+ */
+export async function retryFailedItems(
+  peer: KeyPeer,
+  name: string,
+  options: AbortOptions = {},
+  ask: Ask = (request) => request(options),
+): Promise<string[]> {
+  checkPeer(peer)
+  checkOptions(options)
+  const [port, path] = [portOf(peer), recipePath('queues', name)]
+  await ask((each) => peer.state.sync(each).then(() => whenNative(peer, path, each)))
+  const failed = Array.from(port.get(path)?.failed ?? [], ({ id = '' }) => id)
+  const retried: string[] = []
+  for (let from = 0; from < failed.length; from += maxQueueBatch) {
+    const ids = failed.slice(from, from + maxQueueBatch)
+    const action = { type: 'retry', ids, now: nowOf(peer) } as const
+    const { codes } = await ask((each) => port.submit(path, action, each))
+    retried.push(...ids.filter((_, i) => codes[i] === 'done'))
+  }
+  return retried
+}
+
+function nowOf(peer: KeyPeer): number {
+  return Math.floor(dueClockOf(peer).now())
+}
