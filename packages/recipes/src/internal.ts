@@ -14,7 +14,6 @@ export {
 export { joinTwins, keysOfContender } from './locks/twins.ts'
 export { shortPath } from './names/recipe-keys.ts'
 export { describeSchedule } from './queue/schedules/timing.ts'
-export { retryFailedItems } from './queue/writes/repairs.ts'
 export {
   type QueueGroupStatus,
   type QueueItemStatus,
@@ -24,4 +23,5 @@ export {
   queueItems,
   queueStatus,
 } from './queue/status.ts'
+export { retryFailedItems } from './queue/writes/repairs.ts'
 export { scheduleFolders } from './scheduler/keys.ts'

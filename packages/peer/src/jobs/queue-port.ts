@@ -15,6 +15,8 @@ export interface QueueResult extends QueueOutcome {
 export interface SubmitOptions extends AbortOptions {
   /** A transaction of any view, which supplies the `steps` of a put or an import. */
   readonly transaction?: object | undefined
+  /** Gets the outcome even if `signal` has aborted, before the error's `settled` resolves. */
+  readonly onApplied?: ((outcome: QueueOutcome) => void) | undefined
 }
 
 /** The recipes' access to the replicated queues. It is private: they reach it as `peer.jobs.queues`. */

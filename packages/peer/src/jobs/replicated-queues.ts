@@ -67,11 +67,16 @@ export function replicatedQueues(sources: QueueSources): QueuePort & { stop: () 
       const lacking = await admin.changeSettings({ feature: 'queues' }, signal)
       return lacking.map((peer) => knownName(cluster, peer) ?? peer)
     },
-    submit: async (path, action, { signal, transaction }: SubmitOptions = {}) => {
+    submit: async (path, action, { signal, transaction, onApplied }: SubmitOptions = {}) => {
       // An earlier release cannot read the entry, and would stop following the log.
       assert(features.has('queues'), 'the feature queues is enabled before an action is sent')
       const send = (action: QueueAction) =>
-        requests.operate({ type: 'queue', path, action }, signal)
+        requests.operate(
+          { type: 'queue', path, action },
+          signal,
+          false,
+          ({ queue }) => queue && onApplied?.(queue),
+        )
       const withSteps = (steps: readonly Step[]) => send({ ...action, steps } as QueueAction)
       const { revision, keys, queue } = await (transaction === undefined
         ? send(action)

@@ -47,6 +47,8 @@ interface PendingOperation {
   readonly operation: Operation
   /** Whether the refusal `key-missing` counts as a success, with revision 0. */
   readonly mayBeMissing: boolean
+  /** Gets the result also if the operation was abandoned. */
+  readonly onCommitted: ((committed: Committed) => void) | undefined
   readonly resolve: (committed: Committed) => void
   reject: (reason: unknown) => void
   /** Set on an abandoned operation, to report its final outcome. */
@@ -133,6 +135,7 @@ export class Requests {
     operation: Operation,
     signal: AbortSignal | undefined,
     mayBeMissing = false,
+    onCommitted?: (committed: Committed) => void,
   ): Promise<Committed> {
     return new Promise((resolve, reject) => {
       if (this.#isStopped) throw stoppedError()
@@ -144,7 +147,7 @@ export class Requests {
       // disk space is free again.
       if (full !== undefined) return this.#host.clock.soon(() => reject(diskFullError(full)))
       const id = this.#nextId()
-      const pending: PendingOperation = { operation, mayBeMissing, resolve, reject }
+      const pending: PendingOperation = { operation, mayBeMissing, onCommitted, resolve, reject }
       if (writeChannel.hasSubscribers) Object.assign(pending, timedWrite(this.#host, pending))
       this.#operations.set(id, pending)
       if (signal !== undefined) this.#abandonOnAbort(signal, id, pending)
@@ -337,6 +340,7 @@ export class Requests {
     this.#operations.delete(id)
     pending.finished?.()
     if (result.ok) {
+      pending.onCommitted?.(result)
       pending.settle?.('applied')
       if (end === undefined) pending.resolve(result)
       else pending.reject(lapsedError(end))

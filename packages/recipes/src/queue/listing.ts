@@ -1,5 +1,11 @@
 /** Reads and counts the items of a queue in this replica, for `get`, `list` and the tools. */
-import { byOrderOfStart, type Group, type Item, type Queue, requireRule } from '@quorate/peer/stateless'
+import {
+  byOrderOfStart,
+  type Group,
+  type Item,
+  type Queue,
+  requireRule,
+} from '@quorate/peer/stateless'
 import { requireWhole } from '../arguments.ts'
 import { checkGroup } from './checks.ts'
 
@@ -105,7 +111,8 @@ function* itemsOfQueue(queue: Queue, state: QueueItemState, nowMs: number): Gene
 function* inTurns(groups: Group[]): Generator<Item> {
   groups.sort((a, b) => a.turn - b.turn)
   let lines = groups.map(({ line }) => ({ next: line.first, rest: line.from(1) }))
-  const priorityOf = ({ next }: (typeof lines)[number]) => next?.priority ?? Number.NEGATIVE_INFINITY
+  const priorityOf = ({ next }: (typeof lines)[number]) =>
+    next?.priority ?? Number.NEGATIVE_INFINITY
   while (lines.length > 0) {
     lines = lines.filter(({ next }) => next !== undefined)
     const top = lines.reduce((max, line) => Math.max(max, priorityOf(line)), -100)

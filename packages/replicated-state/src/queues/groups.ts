@@ -56,6 +56,15 @@ export class Groups implements Iterable<Group> {
     return best
   }
 
+  /** About how many items claims with this `groupConcurrency` could get. It is 0 only if none. */
+  countReady(concurrency: number): number {
+    const plain = this.#byName.get(undefined)?.line.size ?? 0
+    let count = plain === 0 ? 0 : plain - concurrency
+    for (let level = Math.min(concurrency, this.#ready.length) - 1; level >= 0; level--)
+      count += (this.#ready[level]?.size ?? 0) * (concurrency - level)
+    return count
+  }
+
   /** Lists the group again, or deletes it if it is empty. */
   update(group: Group): void {
     this.#unlist(group)

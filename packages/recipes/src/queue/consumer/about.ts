@@ -22,7 +22,8 @@ const decoded = new WeakMap<Consumer, About>()
 export function aboutOf(consumer: Consumer): About {
   let about = decoded.get(consumer)
   if (about !== undefined) return about
-  const { peer, isWorker, timeoutMs, groupConcurrency } = recordIn(Buffer.from(consumer.about)) ?? {}
+  const { peer, isWorker, timeoutMs, groupConcurrency } =
+    recordIn(Buffer.from(consumer.about)) ?? {}
   about = {
     peer: peerLabelOf(peer),
     isWorker: isWorker === true,

@@ -243,7 +243,8 @@ export class QueueConsumer {
     let [ended, results] = [0, 0]
     for (const { ending } of reports) {
       if (ending.type !== 'refund' && ending.type !== 'explain') ended++
-      if (ending.type === 'complete' || ending.type === 'back-off' || ending.type === 'fail') results++
+      if (ending.type === 'complete' || ending.type === 'back-off' || ending.type === 'fail')
+        results++
     }
     const mustSend = reports.length > 0 || this.#startedThrough > 0
     // The answer to an action in flight wakes the loop, and may have done all that is needed.
@@ -253,7 +254,8 @@ export class QueueConsumer {
     const concurrency = owner.concurrency(Math.max(0, (queue?.held.get(key)?.size ?? 0) - ended))
     const isChanged = concurrency !== (listed ?? 0)
     if (!mustSend && !hasTurn && !isChanged) return
-    const isListing = isChanged || (claim !== undefined && this.#inFlight > 0 && !owner.about.isWorker)
+    const isListing =
+      isChanged || (claim !== undefined && this.#inFlight > 0 && !owner.about.isWorker)
     this.#send(reports, {
       type: 'work',
       consumer: this.#number,
@@ -274,10 +276,12 @@ export class QueueConsumer {
     { isDue, results }: { readonly isDue: boolean; readonly results: number },
   ): { readonly claim?: Claim | undefined; readonly hasTurn: boolean } {
     const owner = this.#owner
-    const free = queue?.isPaused === false ? Math.min(owner.freeSlots() - this.#claiming, maxQueueBatch) : 0
+    const free =
+      queue?.isPaused === false ? Math.min(owner.freeSlots() - this.#claiming, maxQueueBatch) : 0
     const hasMoved = this.#upkeep.hasWindowMoved(free > 0 ? queue : undefined)
     const { groupConcurrency } = owner.rules
-    const admits = queue?.suspects.size && free > 0 && !this.#isAdmitting ? owner.admits(queue, free) : []
+    const admits =
+      queue?.suspects.size && free > 0 && !this.#isAdmitting ? owner.admits(queue, free) : []
     let count = queue && free > 0 ? admits.length + queue.groups.countReady(groupConcurrency) : 0
     if (queue === undefined || (count === 0 && results === 0 && !isDue && !hasMoved)) {
       this.#turns.stop()
@@ -286,7 +290,8 @@ export class QueueConsumer {
     const { delayed, upcoming, groups } = queue
     let share: number
     if (owner.isImpatient?.()) share = free
-    else if (results > 0) share = Math.max(results, this.#turns.fairShare(queue, key, count + results))
+    else if (results > 0)
+      share = Math.max(results, this.#turns.fairShare(queue, key, count + results))
     else {
       const next = admits[0] ?? groups.next(groupConcurrency)?.line.first?.number
       const due = isDue && `${delayed.first?.number} ${upcoming.first?.revision}`
@@ -350,7 +355,8 @@ export class QueueConsumer {
       else report.reject(error)
     }
     this.#reports = [...again, ...this.#reports]
-    if (!isAbandoned && this.#address.peer.state.session.status !== 'closed') this.#pauseAfter(error)
+    if (!isAbandoned && this.#address.peer.state.session.status !== 'closed')
+      this.#pauseAfter(error)
   }
 
   #pauseAfter(error: unknown): void {

@@ -36,7 +36,10 @@ export function producer<T>(
   const add = async (value: T, options: PutOptions, waits: boolean) => {
     const item = checkedItem(address, () => encode(value, path), options)
     // Each capacity has its own line, because there may be space for one and not another.
-    const line = { name: `put ${waits} ${capacity} ${path}`, rules: rulesOf(address, capacity, waits) }
+    const line = {
+      name: `put ${waits} ${capacity} ${path}`,
+      rules: rulesOf(address, capacity, waits),
+    }
     const code = await joinLine(address, line, item, options.signal)
     if (code === 'exists' || (code === 'ignored' && item.transaction !== undefined))
       throw itemExistsError(path, item.id as string)

@@ -99,11 +99,18 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
       unlessAborted(finishing, signal).catch((cause: unknown) => {
         if (!signal.aborted) throw cause
         const quorum = peer.quorum.isAvailable ? undefined : peer.quorum
-        this.#unsettled = new OperationAbandonedError('unknown', outcomeOf(finishing), cause, quorum)
+        this.#unsettled = new OperationAbandonedError(
+          'unknown',
+          outcomeOf(finishing),
+          cause,
+          quorum,
+        )
         throw this.#unsettled
       }),
     )
-    if (!isDone) throw itemLostError(path, this.signal.reason)
+    if (isDone) return
+    await untilLeft(peer, options.signal)
+    throw itemLostError(path, this.signal.reason)
   }
 
   #finish(): Promise<boolean> {
@@ -149,8 +156,14 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
     checkOptions(options)
     if (this.isHeld) this.#release(() => releasedError(this.#address.path))
     // In a minority the release would wait for ever.
-    const released = unlessAborted(this.#released ?? Promise.resolve(), this.#taken.held.sessionSignal)
-    await unlessAborted(released.catch(() => {}), options.signal)
+    const released = unlessAborted(
+      this.#released ?? Promise.resolve(),
+      this.#taken.held.sessionSignal,
+    )
+    await unlessAborted(
+      released.catch(() => {}),
+      options.signal,
+    )
   }
 
   /** Gives it back, unless it is done. */

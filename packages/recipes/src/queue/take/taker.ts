@@ -96,8 +96,7 @@ class Taker implements ConsumerOwner {
   }
 
   readonly freeSlots = () => this.#calls.size
-  readonly concurrency = (held: number) =>
-    this.#calls.size === 0 ? 0 : Math.min(held + this.#calls.size, 1_000)
+  readonly concurrency = (held: number) => (this.closing.aborted ? 0 : held + this.#calls.size)
   readonly isImpatient = () => this.#tries.size > 0
   readonly admits = (queue: Queue, count: number) => {
     const free = queue.suspects.from(0).filter((item) => mayResume(queue, item, 1))

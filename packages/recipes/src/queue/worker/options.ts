@@ -109,7 +109,15 @@ export function checkedSettings(handler: unknown, options: ProcessOptions): Work
   if (typeof backoffMs !== 'function') requireWhole('backoffMs', backoffMs, 0, maxTimerMs)
   if (timeoutMs !== undefined) requireWhole('timeoutMs', timeoutMs, 1, maxTimerMs)
   const keepFailed = options.keepFailed === undefined ? undefined : checkedKeep(options.keepFailed)
-  return { concurrency, attempts, maxCrashes, backoffMs, timeoutMs, keepFailed, ...checkedGroup(group) }
+  return {
+    concurrency,
+    attempts,
+    maxCrashes,
+    backoffMs,
+    timeoutMs,
+    keepFailed,
+    ...checkedGroup(group),
+  }
 }
 
 function checkedGroup(group: GroupLimits): Pick<WorkerSettings, 'groupConcurrency' | 'rate'> {

@@ -181,7 +181,11 @@ export class ItemRunner<T> {
     const id = item.isIdGenerated ? undefined : item.id
     const subject = id === undefined ? 'an item' : `the item ${JSON.stringify(id)}`
     const { group } = item
-    this.#reporter.warn(`${subject} ${text}`, { id, ...(group !== undefined && { group }), ...fields })
+    this.#reporter.warn(`${subject} ${text}`, {
+      id,
+      ...(group !== undefined && { group }),
+      ...fields,
+    })
   }
 }
 
