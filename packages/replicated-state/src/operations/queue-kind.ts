@@ -43,7 +43,7 @@ export function queueKind(
       if (action.type === 'put') action = { ...action, puts: action.puts.map(withOwnValue), steps }
       else if (action.type === 'import')
         action = { ...action, items: action.items.map(withOwnValue), steps }
-      else if (action.type === 'set-schedules')
+      if ('schedules' in action)
         action = { ...action, schedules: action.schedules.map(withOwnValue) }
       return { ...operation, action }
     },
@@ -71,7 +71,7 @@ function transactionOf(action: QueueAction): Transaction {
 
 function contentsOf(action: QueueAction): readonly (Content & Texts)[] {
   if (action.type === 'put') return action.puts
-  if (action.type === 'import') return action.items
+  if (action.type === 'import') return [...action.schedules, ...action.items]
   return action.type === 'set-schedules' ? action.schedules : []
 }
 

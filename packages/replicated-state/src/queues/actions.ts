@@ -13,9 +13,17 @@ import {
   type QueueOperation,
   type QueueOutcome,
 } from './operation.ts'
-import { add, addSaved, growthOf, isSchedulersOwn, judge, retried } from './puts.ts'
+import {
+  add,
+  growthOf,
+  growthOfImport,
+  importItem,
+  isSchedulersOwn,
+  judge,
+  retried,
+} from './puts.ts'
 import type { Queue } from './queue.ts'
-import { bytesOfError, bytesOfSchedule, type Item, type Put, type Schedule } from './records.ts'
+import { bytesOfSchedule, type Item, type Put, type Schedule } from './records.ts'
 import { work } from './work.ts'
 
 /** `bytes` is the size of the whole store. */
@@ -99,21 +107,21 @@ function* applyWithSteps(
     steps.push(done)
   }
   const before = state.queues.get(path) ?? state.queues.blank(path)
-  const puts = action.type === 'put' ? action.puts : action.items
   if (action.type === 'put') {
-    const codes = puts.map((put) => judge(before, put, action.capacity))
+    const codes = action.puts.map((put) => judge(before, put, action.capacity))
     if (codes.some((code) => code !== 'done')) {
       yield* edit.undo()
       const { revision } = state.tree
       return { outcome: { ok: true, revision, steps: [], queue: coded(codes) }, batch: undefined }
     }
   }
-  let growth = 0
-  for (const put of puts) growth += growthOf(before, put)
-  if (!before.hasData) growth -= Math.max(0, puts.length - 1) * before.baseBytes
-  if (action.type === 'import') for (const { error } of action.items) growth += bytesOfError(error)
+  const growth =
+    action.type === 'put' ? growthOf(before, action.puts[0] as Put) : growthOfImport(before, action)
   const hasGrown = state.bytes + growth > bytes && !isSchedulersOwn(before, growth)
-  const share = shareOfKey(path, false)
+  // A conversion frees more than it adds, but may do that only in its last entry.
+  const isConversion =
+    action.type === 'import' && action.steps.some(({ type }) => type === 'delete')
+  const share = Math.max(shareOfKey(path, false), isConversion ? 0.5 : 0)
   const overflow = edit.overflow(state) ?? (hasGrown ? overflowOf(state, growth, share) : undefined)
   if (overflow !== undefined) {
     yield* edit.undo()
@@ -125,13 +133,16 @@ function* applyWithSteps(
   const codes =
     action.type === 'put'
       ? action.puts.map((put) => tryPut(queue, put, undefined, () => true))
-      : action.items.map((item) => {
-          if (judge(queue, item, undefined) !== 'done') return 'ignored'
-          addSaved(queue, item)
-          return 'done'
-        })
+      : importAll(queue, action, revision)
   state.queues.close(queue)
   return { outcome: { ok: true, revision, steps, queue: coded(codes) }, batch }
+}
+
+function importAll(queue: Queue, action: ImportAction, revision: number): QueueCode[] {
+  if (action.isPaused) queue.setPaused(true)
+  for (const schedule of action.schedules)
+    if (!queue.schedules.has(schedule.id)) queue.setSchedule(schedule.id, { ...schedule, revision })
+  return action.items.map((item) => importItem(queue, item))
 }
 
 type Fits = (bytes: number) => boolean

@@ -31,7 +31,10 @@ export function actionProblem(action: QueueAction, { valueBytes }: Limits): Prob
       )
     case 'import':
       // An item that is already stored must convert, even if `valueBytes` has been lowered since.
-      return listProblem('items', action.items, savedProblem)
+      return (
+        listProblem('items', action.items, savedProblem) ??
+        listProblem('schedules', action.schedules, (one) => scheduleProblem(one))
+      )
     case 'work':
       return workProblem(action)
     case 'retry':
@@ -60,6 +63,7 @@ export function savedProblem(item: SavedItem | Item): Problem {
     timeProblem(item.time) ??
     timeProblem(item.at) ??
     numberProblem(item.attempts) ??
+    numberProblem(item.takes) ??
     numberProblem(item.crashes) ??
     textProblem(item.error)
   )

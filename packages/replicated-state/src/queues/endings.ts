@@ -49,11 +49,7 @@ export function release(queue: Queue, item: Item): void {
 /** The item after its last attempt. */
 export function failed(queue: Queue, item: Item, error: string, now: number): Item {
   const position = queue.nextNumber()
-  let { id } = item
-  if (id === undefined) {
-    id = `item-${position}`
-    while (queue.ids.has(id)) id = `item-${queue.nextNumber()}`
-  }
+  const id = item.id ?? queue.generateId(position)
   const named = { id, isIdGenerated: item.isIdGenerated || item.id === undefined }
   const place = { state: 'failed', time: now, position, keepsPlace: false } as const
   return { ...item, ...unheld, ...named, ...place, error, isTried: true }

@@ -46,16 +46,20 @@ export interface PutAction {
 /** An item from a backup or from an earlier format. `time` is that of its failure, if it has failed. */
 export interface SavedItem
   extends Put,
-    Pick<Item, 'at' | 'isIdGenerated' | 'attempts' | 'crashes' | 'error'> {
+    Pick<Item, 'at' | 'isIdGenerated' | 'attempts' | 'takes' | 'crashes' | 'error'> {
   readonly isFailed: boolean
 }
 
 /**
- * Commits the steps and appends the items, or does neither. Each item gets `'done'`, or `'ignored'`
- * if its id is in use and its `ifExists` does not replace that item.
+ * Commits the steps and all the rest, or nothing. Each item gets `'done'`, or `'ignored'` if its id is
+ * in use and its `ifExists` does not replace that item. With `'fail'`, it is then added without its id.
  */
 export interface ImportAction {
   readonly type: 'import'
+  /** False leaves the queue as it is. */
+  readonly isPaused: boolean
+  /** One whose id is in use is left out. */
+  readonly schedules: readonly Omit<Schedule, 'revision'>[]
   readonly items: readonly SavedItem[]
   readonly steps: readonly Step[]
 }

@@ -1,10 +1,12 @@
 /** The rules for adding an item, and for replacing the one that has its id. */
-import type { Occurrence, QueueCode, SavedItem } from './operation.ts'
+import type { ImportAction, Occurrence, QueueCode, SavedItem } from './operation.ts'
 import type { Queue } from './queue.ts'
 import {
   bytesOfContent,
+  bytesOfError,
   bytesOfGroup,
   bytesOfItem,
+  bytesOfSchedule,
   type Item,
   type Put,
   type Successor,
@@ -47,22 +49,47 @@ export function add(queue: Queue, put: Put): void {
   queue.change(existing, isActive ? { ...existing, successor } : replaced(existing, successor))
 }
 
-/** Adds a saved item that `judge` has accepted. One that replaces an item is a plain put. */
-export function addSaved(queue: Queue, saved: SavedItem): void {
-  if (existingOf(queue, saved) !== undefined) return add(queue, saved)
-  const { at, isIdGenerated, attempts, crashes, error, isFailed } = saved
+export function importItem(queue: Queue, saved: SavedItem): QueueCode {
+  if (existingOf(queue, saved) === undefined) addSaved(queue, saved)
+  else if (saved.ifExists === 'fail') {
+    const id = saved.isFailed ? queue.generateId() : undefined
+    addSaved(queue, { ...saved, id, isIdGenerated: saved.isFailed })
+  } else if (judge(queue, saved, undefined) === 'done') add(queue, saved)
+  else return 'ignored'
+  return 'done'
+}
+
+/** At least as much as the import adds to the store. */
+export function growthOfImport(queue: Queue, { isPaused, schedules, items }: ImportAction): number {
+  const addsData = isPaused || schedules.length + items.length > 0
+  let bytes = addsData && !queue.hasData ? queue.baseBytes : 0
+  for (const schedule of schedules) bytes += bytesOfSchedule(schedule)
+  for (const item of items) {
+    const isAdded = item.ifExists === 'fail' || existingOf(queue, item) === undefined
+    bytes += isAdded
+      ? bytesOfContent(item) + bytesOfError(item.error)
+      : Math.max(0, growthOf(queue, item))
+  }
+  for (const group of new Set(items.map((item) => item.group)))
+    if (!queue.groups.get(group)) bytes += bytesOfGroup(group)
+  return bytes
+}
+
+function addSaved(queue: Queue, saved: SavedItem): void {
+  const { at, isIdGenerated, attempts, takes, crashes, error, isFailed } = saved
   const item = newItem(saved, queue.nextNumber())
-  const hasBegun = attempts > 0 && !isFailed
+  const hasBegun = attempts + takes > 0 && !isFailed
   queue.change(undefined, {
     ...item,
     state: isFailed ? 'failed' : item.state,
     at,
     isIdGenerated,
     attempts,
+    takes,
     crashes,
     suspicion: crashes,
     error,
-    isTried: attempts > 0 || isFailed,
+    isTried: hasBegun || isFailed,
     keepsPlace: hasBegun && saved.group !== undefined && !queue.isOfScheduler,
   })
 }

@@ -120,6 +120,13 @@ export class Queue {
     return ++this.#totals.sequence
   }
 
+  /** An id that no item has. */
+  generateId(number = this.nextNumber()): string {
+    let id = `item-${number}`
+    while (this.ids.has(id)) id = `item-${this.nextNumber()}`
+    return id
+  }
+
   setPaused(isPaused: boolean): void {
     this.#isPaused = isPaused
     this.#account()

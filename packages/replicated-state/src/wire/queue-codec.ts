@@ -60,7 +60,13 @@ export function readQueueAction(wire: WireAction, steps: readonly Step[]): Queue
     case 'work':
       return readWork(wire)
     case 'import':
-      return { type, items: wire.items.map(readSaved), steps }
+      return {
+        type,
+        isPaused: wire.isPaused,
+        schedules: wire.schedules.map(readSchedule),
+        items: wire.items.map(readSaved),
+        steps,
+      }
     case 'retry':
       return { type, ids: wire.ids, now: wire.now }
     case 'remove':
@@ -83,8 +89,8 @@ export function readPut({ value, id, group, priority, kind, time, isDelayed }: W
 }
 
 function readSaved(wire: WireItem): SavedItem {
-  const { at, isIdGenerated, attempts, crashes, error, isFailed } = wire
-  return { ...readPut(wire), at, isIdGenerated, attempts, crashes, error, isFailed }
+  const { at, isIdGenerated, attempts, takes, crashes, error, isFailed } = wire
+  return { ...readPut(wire), at, isIdGenerated, attempts, takes, crashes, error, isFailed }
 }
 
 export function readSchedule(wire: WireSchedule): Omit<Schedule, 'revision'> {
