@@ -24,6 +24,8 @@ export class Group implements GroupRecord {
   readonly line = new SortedList(byOrderOfStart)
   /** The other items of a named group. */
   others: Set<Item> | undefined
+  /** How many items it has, in any state. */
+  size = 0
   active = 0
   /** The items that keep their place during a backoff, or during the wait after a crash. */
   blockers = 0
@@ -58,7 +60,7 @@ export class Group implements GroupRecord {
   }
 
   get isEmpty(): boolean {
-    return this.line.size === 0 && !this.others?.size && this.recentStarts === 0
+    return this.size === 0 && this.recentStarts === 0
   }
 
   /**
@@ -86,6 +88,7 @@ export class Group implements GroupRecord {
   }
 
   add(item: Item): void {
+    this.size++
     if (item.state === 'waiting' && !isSuspect(item)) this.line.add(item)
     else if (this.name !== undefined) {
       this.others = (this.others ?? new Set()).add(item)
@@ -94,6 +97,7 @@ export class Group implements GroupRecord {
   }
 
   delete(item: Item): void {
+    this.size--
     if (item.state === 'waiting' && !isSuspect(item)) this.line.delete(item)
     else if (this.others?.delete(item)) this.#count(item, -1)
   }
