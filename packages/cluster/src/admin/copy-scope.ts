@@ -1,5 +1,5 @@
-/** Selects the keys of a partial copy, in time that does not depend on the other keys. */
-import { childOf, type KeyList, type KeyValue, type Replica } from '@quorate/replicated-state'
+/** Selects the keys and queues of a partial copy, in time that does not depend on the other keys. */
+import { childOf, type KeyValue, type Replica, type StatePart } from '@quorate/replicated-state'
 import type { Scope } from '../wire/generated/admin.js'
 
 /** The keys are selected in one step, which must not hold up the leader's heartbeats. */
@@ -8,11 +8,19 @@ export const maxScopeNodes = 20_000
 /** Stands for all keys below the lowest level, so that implicit parents exist in the copy too. */
 const placeholder = { value: new Uint8Array(0), version: 1, revision: 0 }
 
-/** Returns undefined if the scope is too large. */
-export function keysIn({ tree }: Replica, { paths, depth }: Scope): KeyList | undefined {
+/** Returns undefined if the scope is too large. Only a whole subtree includes its queues. */
+export function partIn(replica: Replica, { paths, depth }: Scope): StatePart | undefined {
+  const { tree } = replica
+  const queues = [...(depth === 'subtree' ? replica.queues : [])].filter((queue) =>
+    paths.some((path) => path === '/' || `${queue.path}/`.startsWith(`${path}/`)),
+  )
+  const records = queues.reduce(
+    (sum, { items, schedules }) => sum + 1 + items.size + schedules.size,
+    0,
+  )
   const countBelow = (path: string) =>
     depth === 'key' ? 0 : depth === 'children' ? tree.countChildren(path) : tree.countBelow(path)
-  if (paths.reduce((sum, path) => sum + countBelow(path), 0) > maxScopeNodes) return undefined
+  if (paths.reduce((sum, path) => sum + countBelow(path), records) > maxScopeNodes) return undefined
   const nodes = [...paths]
   const parents: string[] = []
   // The loop also visits the nodes that it appends.
@@ -24,8 +32,10 @@ export function keysIn({ tree }: Replica, { paths, depth }: Scope): KeyList | un
   }
   const keys = tree.select(nodes)
   const below = (path: string) => ({ ...placeholder, path: childOf(path, '-') }) as KeyValue
+  const at = (i: number) =>
+    i < keys.length ? keys.at(i) : below(parents[i - keys.length] as string)
   return {
-    length: keys.length + parents.length,
-    at: (i) => (i < keys.length ? keys.at(i) : below(parents[i - keys.length] as string)),
+    keys: { length: keys.length + parents.length, at },
+    queues: queues.map((queue) => queue.record),
   }
 }

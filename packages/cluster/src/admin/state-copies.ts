@@ -25,7 +25,7 @@ import type { Inbound } from '../routing/inbox.ts'
 import { copyReadsBelow } from '../routing/news.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import type { CopyReply, CopyRequest } from '../wire/generated/admin.js'
-import { keysIn } from './copy-scope.ts'
+import { partIn } from './copy-scope.ts'
 
 const askEveryMs = 250
 
@@ -175,11 +175,11 @@ export class StateCopies implements Component {
   #start(served: Served, now: Instant): void {
     const { replica, session } = this.#parts.state
     const { to, request, read } = served
-    const keys = request.scope && keysIn(replica, request.scope)
+    const part = request.scope && partIn(replica, request.scope)
     const isCurrent = session?.isAlive(now) === true && now < this.#parts.auto.holdsUntil
-    const isRefused = read !== undefined && (keys === undefined || !isCurrent)
+    const isRefused = read !== undefined && (part === undefined || !isCurrent)
     if (isRefused) this.#forget(`${to}/${request.copy}`)
-    else served.writer = new SnapshotWriter(replica, pace, keys)
+    else served.writer = new SnapshotWriter(replica, pace, part)
     this.#reply(to, request, now)
   }
 

@@ -83,7 +83,7 @@ export class OwnReport implements Component {
       storage: ports.storage.isDurable ? disk : 'memory',
       store: {
         keys: tree.size,
-        bytes: tree.bytes + state.replica.records.bytes,
+        bytes: state.replica.bytes,
         maxBytes: state.limits.storeBytes,
       },
       hasSession: state.session?.isAlive(now) ?? false,

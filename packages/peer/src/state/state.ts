@@ -50,6 +50,7 @@ import { Transaction } from '../operations/transaction.ts'
 import { jsonCodec, textCodec } from '../views/codecs.ts'
 import { StateView } from '../views/state-view.ts'
 import type { FirstCatchUp } from './first-catch-up.ts'
+import { refuseDeletedQueues } from './queue-paths.ts'
 import { Watch } from './watch.ts'
 import { WatchScheduler } from './watch-scheduler.ts'
 
@@ -196,6 +197,7 @@ export class State {
     options: AbortOptions & DeleteOptions & { readonly force?: boolean | undefined } = noOptions,
   ): Promise<{ revision: number }> {
     const operation = deleteOf(path, options, this.#cluster.limits, 'force')
+    refuseDeletedQueues(operation, this.#cluster)
     const { revision } = await this.#write(operation, options)
     return { revision }
   }
@@ -243,7 +245,10 @@ export class State {
    */
   transaction(): Transaction {
     const { limits } = this.#cluster
-    return new Transaction(limits, (operation, signal) => this.#requests.operate(operation, signal))
+    return new Transaction(limits, (operation, signal) => {
+      refuseDeletedQueues(operation, this.#cluster)
+      return this.#requests.operate(operation, signal)
+    })
   }
 
   /** Reads a key. The result reflects every write acknowledged on any peer before this call. */

@@ -181,7 +181,7 @@ export class UpdateReporter {
   get #maxEntryBytes(): number {
     const { entryBytes } = this.#bounds
     if (!this.#isCatchingUp) return entryBytes
-    return Math.max(entryBytes, this.#options.host.cluster.state.tree.bytes)
+    return Math.max(entryBytes, this.#options.host.cluster.state.replica.bytes)
   }
 
   /** The main thread keeps its replica until a snapshot of the next cluster replaces it. */

@@ -1,11 +1,12 @@
 /**
- * Hashes a replica's keys and revision at each log index from now on, so that busy peers can be
+ * Hashes a replica's keys, queues and revision at each log index from now on, so that busy peers can be
  * compared at one index. The hash is a sum over the keys: one scan adds up those at the start, and
  * each later change subtracts the old key and adds the new one. It detects accidents, not attacks.
  *
  * Peers of different releases compare these numbers, so another formula needs another wire field.
  */
 import { Queue } from '../queue.ts'
+import { asKey, keyListsOf } from '../queues/hashed.ts'
 import type { KeyList, KeyValue } from './key-table.ts'
 import type { Replica } from './replica.ts'
 import { bytesOfKey } from './tree.ts'
@@ -24,7 +25,7 @@ type Change = { readonly key: KeyValue; readonly sign: 1 | -1 } | number
 export class KeysHash {
   readonly replica: Replica
   #firstIndex: number
-  #unscanned: KeyList | undefined
+  readonly #unscanned: KeyList[]
   #position = 0
   #scannedSum = 0
   readonly #waiting = new Queue<Change>()
@@ -35,13 +36,16 @@ export class KeysHash {
 
   /** The replica must have no half-applied entry, and no other open hash. */
   constructor(replica: Replica) {
-    const { tree } = replica
+    const { tree, queues } = replica
+    // The sequence is 0 until a queue is used, which needs a release that hashes it.
+    const counters = () => tree.revision + queues.totals.sequence
     this.replica = replica
     this.#firstIndex = replica.last.index
-    this.#unscanned = tree.list()
-    this.#sums = [tree.revision % modulus]
+    this.#unscanned = [tree.list(), ...keyListsOf(queues.list())]
+    this.#sums = [counters() % modulus]
     tree.observe((key, sign) => this.#enqueue({ key, sign }))
-    replica.onEntry = () => this.#enqueue(tree.revision)
+    queues.totals.observer = (path, one, sign) => this.#enqueue({ key: asKey(path, one), sign })
+    replica.onEntry = () => this.#enqueue(counters())
   }
 
   /** No earlier log index has a hash. */
@@ -50,7 +54,7 @@ export class KeysHash {
   }
 
   get isScanning(): boolean {
-    return this.#unscanned !== undefined
+    return this.#unscanned.length > 0
   }
 
   get hasWork(): boolean {
@@ -70,10 +74,13 @@ export class KeysHash {
 
   /** Does one event-loop iteration's share of hashing. */
   work(): void {
-    for (let left = sliceBytes; left > 0 && this.#unscanned !== undefined; ) {
-      if (this.#position === this.#unscanned.length) this.#unscanned = undefined
-      else {
-        const key = this.#unscanned.at(this.#position++)
+    for (let left = sliceBytes; left > 0 && this.isScanning; ) {
+      const list = this.#unscanned.at(-1) as KeyList
+      if (this.#position === list.length) {
+        this.#unscanned.pop()
+        this.#position = 0
+      } else {
+        const key = list.at(this.#position++)
         this.#scannedSum = add(this.#scannedSum, hashOf(key))
         left -= bytesOfKey(key)
       }
@@ -91,10 +98,12 @@ export class KeysHash {
 
   close(): void {
     this.replica.tree.observe(undefined)
+    this.replica.queues.totals.observer = undefined
     this.replica.onEntry = undefined
   }
 
   #enqueue(change: Change): void {
+    if (this.isOutrun) return
     this.#waiting.push(change)
     this.#waitingBytes += bytesOf(change)
     if (this.isOutrun) this.close()

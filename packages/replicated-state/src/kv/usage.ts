@@ -1,4 +1,5 @@
 /** Finds the folders that fill the store, for an operator. */
+import type { Queue } from '../queues/queue.ts'
 import { parentOf, rootPath } from './paths.ts'
 import type { Sliced } from './sliced.ts'
 import { bytesOfKey, type Tree } from './tree.ts'
@@ -6,8 +7,9 @@ import { bytesOfKey, type Tree } from './tree.ts'
 export interface FolderUsage {
   /** A folder or a large key. It excludes the listed folders below it. */
   readonly path: string
+  /** A queue's items count as keys. */
   readonly keys: number
-  /** Its part of the size of all keys, from 0 to 1. */
+  /** Its part of the size of the store, from 0 to 1. */
   readonly share: number
 }
 
@@ -25,11 +27,18 @@ interface Tally {
 }
 
 /** The largest folders, largest first. It reads the keys as they were at the first step. */
-export function* largestFolders(tree: Pick<Tree, 'list' | 'bytes'>): Sliced<FolderUsage[]> {
+export function* largestFolders(
+  tree: Pick<Tree, 'list' | 'bytes'>,
+  queues: Iterable<Queue> = [],
+): Sliced<FolderUsage[]> {
   const list = tree.list()
-  const largeBytes = minKeyShare * tree.bytes
   const byDepth: Map<string, Tally>[] = []
   let total = 0
+  for (const { path, items, bytes } of queues) {
+    if (bytes > 0) add(byDepth, path, items.size, bytes)
+    total += bytes
+  }
+  const largeBytes = minKeyShare * (tree.bytes + total)
   for (let position = 0; position < list.length; position++) {
     const key = list.at(position)
     const bytes = bytesOfKey(key)

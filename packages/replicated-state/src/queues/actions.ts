@@ -46,7 +46,7 @@ export function* applyToQueue(
   state.queues.close(queue)
   if ('code' in result) return refused(result)
   const revision = ++state.tree.revision
-  return { outcome: { ok: true, revision, steps: [], queue: result }, batch: undefined }
+  return { outcome: { ok: true, revision, steps: [], queue: result }, batch: noChanges(revision) }
 }
 
 function perform(
@@ -135,7 +135,10 @@ function* applyWithSteps(
       ? action.puts.map((put) => tryPut(queue, put, undefined, () => true))
       : importAll(queue, action, revision)
   state.queues.close(queue)
-  return { outcome: { ok: true, revision, steps, queue: coded(codes) }, batch }
+  return {
+    outcome: { ok: true, revision, steps, queue: coded(codes) },
+    batch: batch ?? noChanges(revision),
+  }
 }
 
 function importAll(queue: Queue, action: ImportAction, revision: number): QueueCode[] {
@@ -211,6 +214,11 @@ function overflowOf(state: State, growth: number, share: number): OperationError
   const size = state.bytes + growth
   const limit = state.reserve.ceilingOf(share, state.limits)
   return growth > 0 && size > limit ? { code: 'store-full', size, limit } : undefined
+}
+
+/** It moves the cursors of the watches, which would otherwise lag behind the revision. */
+function noChanges(revision: number): ChangeBatch {
+  return { revision, changes: [] }
 }
 
 function coded(codes: readonly QueueCode[]): QueueOutcome {

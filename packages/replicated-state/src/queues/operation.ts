@@ -146,5 +146,6 @@ export interface QueueOutcome {
 
 /** The most members of any list in an action, and the most items that an entry promotes or trims. */
 export const maxQueueBatch = 1_000
-/** The most consumers that one queue lists. They take no space in the store. */
+/** The most consumers that one queue lists, and all queues together. They take no space in the store. */
 export const maxConsumers = 10_000
+export const maxConsumersOfAll = 100_000

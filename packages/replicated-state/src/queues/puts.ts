@@ -46,7 +46,8 @@ export function add(queue: Queue, put: Put): void {
   const { value, id, group, priority, ifExists, time, isDelayed } = put
   const successor = { value, id, group, priority, ifExists, time, isDelayed, position }
   const isActive = existing.state === 'active'
-  queue.change(existing, isActive ? { ...existing, successor } : replaced(existing, successor))
+  if (!isActive) return queue.change(existing, replaced(existing, successor))
+  queue.change(existing, { ...existing, successor: { ...successor, value: new Uint8Array(value) } })
 }
 
 export function importItem(queue: Queue, saved: SavedItem): QueueCode {
@@ -163,7 +164,8 @@ function newItem(put: Omit<Put, 'ifExists'>, position: number): Item {
     value: put.value,
     id: put.id,
     group: put.group,
-    priority: put.priority,
+    // A double from the wire would take a separate number on the heap in every item.
+    priority: put.priority | 0,
     number: position,
     position,
     state: put.isDelayed ? 'delayed' : 'waiting',

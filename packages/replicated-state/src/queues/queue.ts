@@ -1,6 +1,8 @@
 import type { LogTime } from '../log/entry.ts'
 import { byOrderOfStart, type Group } from './group.ts'
 import { Groups } from './groups.ts'
+import type { Hashed } from './hashed.ts'
+import { maxConsumers, maxConsumersOfAll } from './operation.ts'
 import {
   bytesOfItem,
   bytesOfSchedule,
@@ -13,12 +15,16 @@ import {
   type Schedule,
 } from './records.ts'
 import { SortedList } from './sorted-list.ts'
+import { Values } from './values.ts'
 
 /** What all queues share. */
 export interface Totals {
   bytes: number
   /** The last number of an item, a position or a turn. */
   sequence: number
+  consumers: number
+  /** Called for each record that is added or removed, while the replica is being hashed. */
+  observer?: ((path: string, record: Hashed, sign: 1 | -1) => void) | undefined
 }
 
 /** A queue as it was at one moment. Equal queues have equal records, in the same order. */
@@ -58,6 +64,7 @@ export class Queue {
   /** The schedules that have a next occurrence. */
   readonly upcoming = new SortedList(byNext)
   readonly #totals: Totals
+  #values = new Values(this.items)
   #isPaused = false
   #active = 0
   /** The size of the items and the schedules. */
@@ -116,6 +123,11 @@ export class Queue {
     }
   }
 
+  /** Whether the cluster lists as many consumers as it may. */
+  get refusesConsumers(): boolean {
+    return this.consumers.size >= maxConsumers || this.#totals.consumers >= maxConsumersOfAll
+  }
+
   nextNumber(): number {
     return ++this.#totals.sequence
   }
@@ -128,16 +140,20 @@ export class Queue {
   }
 
   setPaused(isPaused: boolean): void {
+    if (isPaused !== this.#isPaused) this.#totals.observer?.(this.path, 'paused', isPaused ? 1 : -1)
     this.#isPaused = isPaused
     this.#account()
   }
 
-  /** Adds, changes or deletes an item. The two may have different numbers. */
+  /** Adds, changes or deletes an item. The two may have different numbers. It copies a new value. */
   change(before: Item | undefined, after: Item | undefined): void {
     const left = before && this.#unlist(before)
     if (before !== undefined && before.number !== after?.number) this.items.delete(before.number)
     if (before?.id !== undefined && before.id !== after?.id) this.ids.delete(before.id)
+    const isSame = before?.value === after?.value && before?.number === after?.number
+    if (after !== undefined && !isSame) this.#values.keep(after)
     const joined = after && this.#list(after)
+    if (before !== undefined && !isSame) this.#values.release(before.value)
     if (left !== undefined && left !== joined) this.groups.update(left)
     if (joined !== undefined) this.groups.update(joined)
     this.#account()
@@ -149,7 +165,10 @@ export class Queue {
       for (const number of numbers) this.noteStart(this.items.get(number) as Item)
     }
     const rated = [...this.groups].filter((group) => group.recentStarts > 0)
+    const { observer } = this.#totals
+    if (observer) for (const item of this.items.values()) observer(this.path, item, -1)
     for (const index of [this.items, this.ids, this.held]) index.clear()
+    this.#values = new Values(this.items)
     this.groups = new Groups()
     this.suspects = new SortedList(byOrderOfStart)
     this.delayed = new SortedList(byTime)
@@ -178,21 +197,28 @@ export class Queue {
     this.#account()
   }
 
-  /** Stores the consumer, or deletes it if it has neither slots nor items. */
-  setConsumer(consumer: Consumer): void {
+  /** Stores the consumer, or deletes it if it has neither slots nor items. A snapshot has its items later. */
+  setConsumer(consumer: Consumer, isRestored = false): void {
     const key = keyOfConsumer(consumer)
-    if (consumer.concurrency === 0 && !this.held.has(key)) this.consumers.delete(key)
-    else this.consumers.set(key, consumer)
+    const { size } = this.consumers
+    if (consumer.concurrency > 0 || this.held.has(key) || isRestored)
+      this.consumers.set(key, consumer)
+    else this.consumers.delete(key)
+    this.#totals.consumers += this.consumers.size - size
   }
 
-  /** Stores or deletes the schedule with this id. */
+  /** Stores or deletes the schedule with this id. It takes over the object, and copies a new value. */
   setSchedule(id: string, after: Schedule | undefined): void {
     const before = this.schedules.get(id)
     const item = this.ids.get(id)
     if (before !== undefined) this.#recordBytes -= bytesOfSchedule(before, item)
     if (before?.next !== undefined) this.upcoming.delete(before)
+    if (before !== undefined) this.#totals.observer?.(this.path, before, -1)
     if (after === undefined) this.schedules.delete(id)
     else {
+      if (after.value !== before?.value)
+        Object.assign(after, { value: new Uint8Array(after.value) })
+      this.#totals.observer?.(this.path, after, 1)
       this.schedules.set(id, after)
       this.#recordBytes += bytesOfSchedule(after, item)
       if (after.next !== undefined) this.upcoming.add(after)
@@ -201,6 +227,7 @@ export class Queue {
   }
 
   #list(item: Item): Group {
+    this.#totals.observer?.(this.path, item, 1)
     this.items.set(item.number, item)
     if (item.id !== undefined) this.ids.set(item.id, item)
     this.#recordBytes += this.#bytesOf(item)
@@ -215,6 +242,7 @@ export class Queue {
   }
 
   #unlist(item: Item): Group {
+    this.#totals.observer?.(this.path, item, -1)
     this.#recordBytes -= this.#bytesOf(item)
     this.#listOf(item)?.delete(item)
     if (item.holder !== undefined) {

@@ -13,7 +13,7 @@ import { Queue, type QueueRecord, type Totals } from './queue.ts'
 import type { Item } from './records.ts'
 
 export class Queues implements Iterable<Queue> {
-  readonly totals: Totals = { bytes: 0, sequence: 0 }
+  readonly totals: Totals = { bytes: 0, sequence: 0, consumers: 0, observer: undefined }
   /** Called while an entry that changes this queue is applied. It must not read the state yet. */
   onChange: ((path: string) => void) | undefined
   readonly #byPath = new Map<string, Queue>();

@@ -124,9 +124,9 @@ export function isSuspect(item: Item): boolean {
 /** An item's fixed size covers this much of an error, so an item can fail in a full store. */
 export const freeErrorLength = 100
 
-export const queueBytes = 1_000
-const itemBytes = 280
-const groupBytes = 300
+export const queueBytes = 2_500
+const itemBytes = 310
+const groupBytes = 500
 const startBytes = 16
 
 export function bytesOfContent({ value, id, group }: Content): number {

@@ -2,13 +2,7 @@
 import type { LogTime } from '../log/entry.ts'
 import { applyEnding, failed, type Reporter } from './endings.ts'
 import type { Group } from './group.ts'
-import {
-  type Claim,
-  maxConsumers,
-  maxQueueBatch,
-  type QueueOutcome,
-  type WorkAction,
-} from './operation.ts'
+import { type Claim, maxQueueBatch, type QueueOutcome, type WorkAction } from './operation.ts'
 import { occur } from './puts.ts'
 import type { Queue } from './queue.ts'
 import { type Consumer, type Item, isSuspect, keyOfConsumer } from './records.ts'
@@ -55,7 +49,7 @@ function consumerOf(
   key: string,
 ): Consumer | undefined {
   const known = queue.consumers.get(key)
-  if (listing === undefined || (!known && queue.consumers.size >= maxConsumers)) return known
+  if (listing === undefined || (!known && queue.refusesConsumers)) return known
   const { about, concurrency } = listing
   return { session, number, about, concurrency, turn: known?.turn ?? queue.nextNumber() }
 }

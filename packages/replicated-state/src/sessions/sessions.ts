@@ -55,7 +55,10 @@ export class Session {
     let bytes = sessionBytes
     for (const outcome of this.outcomes) {
       bytes += resultBytes + (outcome.ok ? stepBytes * outcome.steps.length : 0)
-      if (outcome.ok) bytes += resultBytes * (outcome.lease?.nodes?.length ?? 0)
+      if (!outcome.ok) continue
+      const { lease, queue } = outcome
+      bytes += resultBytes * (lease?.nodes?.length ?? 0)
+      if (queue) bytes += 8 * (queue.codes.length + queue.claimed.length + queue.dropped.length)
     }
     return bytes
   }

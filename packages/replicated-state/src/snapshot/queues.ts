@@ -11,7 +11,7 @@ import {
 } from '../queues/checks.ts'
 import { type QueueCode, type QueueOutcome, queueCodes } from '../queues/operation.ts'
 import type { Queue, QueueRecord } from '../queues/queue.ts'
-import { type Item, ifExistsKinds, itemStates, keyOfConsumer } from '../queues/records.ts'
+import { type Item, ifExistsKinds, itemStates } from '../queues/records.ts'
 import type {
   QueuePart,
   QueueItem as WireItem,
@@ -72,12 +72,11 @@ export class QueueReader {
       const { session, number, turn } = consumer
       if (!sessions.get(session) || ![number, turn].every(isNumber) || listingProblem(consumer))
         return false
-      // `setConsumer` would drop one without slots, because its items come later.
-      queue.consumers.set(keyOfConsumer(consumer), consumer)
+      queue.setConsumer(consumer, true)
     } else {
       const read = schedule && { ...readSchedule(schedule), revision: schedule.revision }
       if (read === undefined || !isNumber(read.revision) || scheduleProblem(read)) return false
-      queue.setSchedule(read.id, { ...read, value: new Uint8Array(read.value) })
+      queue.setSchedule(read.id, read)
     }
     return true
   }
@@ -100,7 +99,7 @@ function readItem(wire: WireItem, next: WireItem | undefined, queue: Queue): boo
   }
   if (next && (next.kind >= ifExistsKinds.length || !isNumber(next.position))) return false
   const item: Item = {
-    value: new Uint8Array(wire.value),
+    value: wire.value,
     id,
     group,
     priority: wire.priority,

@@ -9,6 +9,7 @@ import type { Replica } from '../kv/replica.ts'
 import { targetSliceBytes } from '../limits.ts'
 import type { Position } from '../log/entry.ts'
 import type { NodeRecord } from '../nodes/records.ts'
+import type { QueueRecord } from '../queues/queue.ts'
 import type { QueuePart } from '../wire/generated/wire.js'
 import { partsOf, sizeOfPart } from './queues.ts'
 import { encodeHead, encodeKeys, encodeQueueParts, encodeRecords, encodeTail } from './snapshot.ts'
@@ -17,6 +18,11 @@ import { encodeHead, encodeKeys, encodeQueueParts, encodeRecords, encodeTail } f
 export interface SnapshotPace {
   readonly keysPerTurn: number
   readonly partBytes: number
+}
+
+export interface StatePart {
+  readonly keys: KeyList
+  readonly queues: readonly QueueRecord[]
 }
 
 const released = new Uint8Array(0)
@@ -39,12 +45,12 @@ export class SnapshotWriter {
   #isDone = false
   #releasedBytes = 0
 
-  /** With `only`, the snapshot serves to show those keys and their owners. No peer may install it. */
-  constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace, only?: KeyList) {
+  /** With `only`, the snapshot serves to show that part and its owners. No peer may install it. */
+  constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace, only?: StatePart) {
     this.last = replica.last
-    this.#keys = only ?? replica.tree.list()
+    this.#keys = only?.keys ?? replica.tree.list()
     this.#records = only === undefined ? replica.records.list() : []
-    this.#queueParts = partsOf(only === undefined ? replica.queues.list() : [])
+    this.#queueParts = partsOf(only?.queues ?? replica.queues.list())
     this.#nextPart = this.#queueParts.next().value
     this.#tail = encodeTail(replica)
     this.#keysPerTurn = keysPerTurn

@@ -41,7 +41,7 @@ export class WatchHistory {
   }
 
   add({ revision, changes, relisted }: ChangeBatch): void {
-    // A change of the root's data takes a revision, but changes no key.
+    // A change of a queue or of the root's data takes a revision, but changes no key.
     if (changes.length === 0) return
     let bytes = bytesOf(changes)
     for (const path of relisted ?? []) bytes += path.length + 64

@@ -16,6 +16,7 @@ import {
 } from '../limits.ts'
 import type { Encoded, StateBody, StateMessage } from '../message.ts'
 import { sizeOf } from '../operations/queries.ts'
+import { maxQueueBatch } from '../queues/operation.ts'
 import { decodeEntry, readOperation, wireOperation } from './entry-codec.ts'
 import { Frame } from './generated/wire.js'
 import { isAttachment } from './lease-codec.ts'
@@ -29,6 +30,14 @@ const decodeOptions = {
       operations$: {
         transaction: { steps: maxLimits.transactionSteps },
         lease: { steps: maxStrictSteps },
+        queue: {
+          steps: maxLimits.transactionSteps,
+          items: maxQueueBatch,
+          endings: maxQueueBatch,
+          occurrences: maxQueueBatch,
+          ids: maxQueueBatch,
+          schedules: maxQueueBatch,
+        },
       },
     },
     renewLeases: { attachments: maxLeases },

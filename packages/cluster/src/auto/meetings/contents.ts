@@ -1,4 +1,4 @@
-/** Finds out whether this peer's cluster has data: keys that outlast the sessions of their owners. */
+/** Finds out whether this peer's cluster has data: keys and queues that outlast the sessions. */
 import { type Entry, mayAddData, type ReplicatedState } from '@quorate/replicated-state'
 import type { Contents } from '../../wire/replica-status.ts'
 
@@ -7,6 +7,7 @@ export function contentsOf(state: ReplicatedState, isFollower: boolean): Content
   let ephemeralKeys = 0
   for (const { keys } of state.sessions.alive()) ephemeralKeys += keys.size
   if (state.tree.size > ephemeralKeys) return 'data'
+  for (const queue of state.replica.queues) if (queue.hasData) return 'data'
   if (isFollower) return 'unknown'
   // After a restart, even committed entries are not applied until there is a leader.
   for (let index = state.appliedIndex + 1; index <= state.log.last.index; index++) {
