@@ -16,6 +16,7 @@ export interface TestPeer {
   readonly peer: Peer
   readonly process: VirtualProcess
   readonly replica: () => Replica
+  readonly skipLogTime: (ms: number) => void
   /** Ends the peer without a message to the others. Resolves when its pending calls have failed. */
   readonly crash: () => Promise<void>
 }
@@ -49,10 +50,10 @@ export function startTestPeer({ number, options, timeline, network }: TestPeerSe
     ...network.portsOf(process),
   }
   let kill = () => {}
-  let replica!: () => Replica
+  let state!: () => ReplicatedState
   const createHost: HostFactory = (notify) => {
     const host = onPorts(ports, options)(notify)
-    replica = () => (host.cluster.state as ReplicatedState).replica
+    state = () => host.cluster.state as ReplicatedState
     kill = () => {
       host.stop()
       // `stop` waits for this notice. A `fatal` one would run the application's exit handler.
@@ -71,5 +72,6 @@ export function startTestPeer({ number, options, timeline, network }: TestPeerSe
     kill()
     return peer.stop()
   }
-  return { peer, process, replica, crash }
+  const skipLogTime = (ms: number) => state().skipLogTime(ms)
+  return { peer, process, replica: () => state().replica, skipLogTime, crash }
 }

@@ -93,7 +93,7 @@ export class Timeline {
       const isJump = isSteady && this.clock.now() >= this.#jumpsFrom
       let mostMs = movesJobs ? Math.min(leftMs, this.jobClock.untilNextMs) : leftMs
       if (isSteady && !isJump) mostMs = Math.min(mostMs, logTimeStepMs)
-      if (isJump) this.#jumpedMs += mostMs
+      if (isJump) this.#jump(mostMs)
       const skippedMs = isJump ? mostMs : this.clock.skip(mostMs)
       isLast = skippedMs === leftMs || this.now() >= end
       if (!movesJobs) continue
@@ -101,6 +101,14 @@ export class Timeline {
       const shortMs = isLast ? jobsEnd - this.jobClock.dateNow() : 0
       if (this.jobClock.skip(Math.max(skippedMs, shortMs))) hasFired = true
     }
+  }
+
+  /** The rates of a queue's groups count log time, so that jumps too while one has an open window. */
+  #jump(ms: number): void {
+    this.#jumpedMs += ms
+    const leader = this.#leader()
+    const queues = [...(leader?.replica().queues ?? [])]
+    if (queues.some(({ groups }) => groups.wakeAt !== undefined)) leader?.skipLogTime(ms)
   }
 
   #isSteady(settleMs: number): boolean {

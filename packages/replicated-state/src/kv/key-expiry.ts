@@ -26,7 +26,7 @@ export interface KeyExpiryOptions {
 export class KeyExpiry {
   readonly #timing: Timing
   readonly #begunAt: Instant
-  readonly #begunTime: LogTime
+  #begunTime: LogTime
   /** When the last timestamped entry was appended. */
   #notedAt: Instant
   /** The last `expire-keys` entry: its index, when it was appended, and its log time. */
@@ -44,6 +44,11 @@ export class KeyExpiry {
   note(now: Instant): LogTime {
     this.#notedAt = now
     return this.#time(now)
+  }
+
+  /** Moves log time ahead of the clock. Only the test kit does that. */
+  skip(ms: number): void {
+    this.#begunTime += Math.floor(ms)
   }
 
   /** Records that an `expire-keys` entry was appended. */

@@ -1,10 +1,6 @@
 /** Presents the records of queues as keys, so that the hash of a replica covers them. */
 import type { KeyList, KeyValue } from '../kv/key-table.ts'
-import type { QueueRecord } from './queue.ts'
-import type { Item, Schedule } from './records.ts'
-
-/** A queue has the record `'paused'` while it is paused. */
-export type Hashed = Item | Schedule | 'paused'
+import type { Hashed, QueueRecord } from './queue.ts'
 
 export function asKey(queue: string, record: Hashed): KeyValue {
   const value = record === 'paused' ? new Uint8Array(0) : record.value

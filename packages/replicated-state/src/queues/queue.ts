@@ -1,7 +1,6 @@
 import type { LogTime } from '../log/entry.ts'
 import { byOrderOfStart, type Group } from './group.ts'
 import { Groups } from './groups.ts'
-import type { Hashed } from './hashed.ts'
 import { maxConsumers, maxConsumersOfAll } from './operation.ts'
 import {
   bytesOfItem,
@@ -16,6 +15,9 @@ import {
 } from './records.ts'
 import { SortedList } from './sorted-list.ts'
 import { Values } from './values.ts'
+
+/** A queue has the record `'paused'` while it is paused. */
+export type Hashed = Item | Schedule | 'paused'
 
 /** What all queues share. */
 export interface Totals {

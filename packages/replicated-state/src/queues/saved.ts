@@ -15,14 +15,15 @@ export function importOf(parts: Partial<ImportAction>): ImportAction {
 export function savedQueueOf(queue: Queue): SavedQueue {
   const { path, isPaused } = queue
   // Only this copy changes. Its sequence starts above every position.
-  const released = new Queue(path, { bytes: 0, sequence: 2 ** 52 })
+  const released = new Queue(path, { bytes: 0, sequence: 2 ** 52, consumers: 0 })
   const items: Item[] = []
   for (const [id, schedule] of queue.schedules) released.schedules.set(id, schedule)
   for (const item of queue.items.values()) {
     if (item.state !== 'active') items.push(item)
     else {
-      released.change(undefined, item)
-      release(released, item)
+      const copy = { ...item }
+      released.change(undefined, copy)
+      release(released, copy)
     }
   }
   for (const item of released.items.values()) items.push(item)

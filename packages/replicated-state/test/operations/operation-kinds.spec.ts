@@ -17,6 +17,8 @@ const value = Uint8Array.of(7, 8, 9).subarray(1)
 const path = '/a'
 const by = { epoch: 1, lease: 2, attachment: 3 }
 const node = { path, value, version: 1, isContainer: false, ttlMs: undefined }
+const content = { value, id: 'x', group: undefined, priority: 0 }
+const item = { ...content, ifExists: 'replace-tried', time: 1, isDelayed: false } as const
 const add = { type: 'add', path, delta: '1' } as const
 
 /** A new kind does not compile without a sample. The bytes are a stored format. */
@@ -38,6 +40,11 @@ const samples: Record<Operation['type'], [Operation, hex: string, facts: unknown
     { type: 'transaction', steps: [{ type: 'check-revision', path, revision: 5 }, add] },
     '22150a082a060a022f6110050a0932070a022f61120131',
     [68, true, true],
+  ],
+  queue: [
+    { type: 'queue', path, action: { type: 'put', puts: [item], capacity: undefined, steps: [] } },
+    '521612022f611a100a02080912017829000000000000f03f',
+    [203, true, true],
   ],
   lease: [
     { type: 'lease', action: { type: 'create', by, path, value, sequential: false } },

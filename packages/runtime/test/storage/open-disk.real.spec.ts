@@ -168,7 +168,7 @@ describe('openDisk', function () {
     })
     const { data, message } = await refusal(directory)
     assert.equal(data.problem, 'other-format')
-    assert.match(message, /format 1, and this version knows 3 to 10 only/)
+    assert.match(message, /format 1, and this version knows 3 to 12 only/)
   })
 
   it('refuses a store that lost its last writes, and the witness file of another store', async () => {

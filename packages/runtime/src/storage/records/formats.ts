@@ -5,10 +5,10 @@
 
 export const oldestFormat = 3
 /** The format of every directory that this release has written to. */
-export const writtenFormat = 9
+export const writtenFormat = 11
 /** Replaces `writtenFormat` while a journal may hold later writes. */
-export const newestFormat = 10
+export const newestFormat = 12
 
 export function isJournalFormat(format: number | undefined): boolean {
-  return format === 6 || format === 8 || format === 10
+  return format === 6 || format === 8 || format === 10 || format === 12
 }

@@ -245,7 +245,7 @@ describe('the journal', function () {
       assert.equal(disk.cut, undefined)
     })
 
-    it("is refused if the database's last write, which set format 10, is damaged", async () => {
+    it("is refused if the database's last write, which set format 12, is damaged", async () => {
       const store = join(directory, 'store')
       const path = join(store, readdirSync(store).find((name) => name.endsWith('.log')) as string)
       const log = readFileSync(path)
@@ -283,13 +283,13 @@ describe('the journal', function () {
       assertHolds(await open(directory, adopt), writes)
     })
 
-    it('has format 10 until a start has moved it into the database', async () => {
-      assert.equal(await formatOf(directory), 10)
+    it('has format 12 until a start has moved it into the database', async () => {
+      assert.equal(await formatOf(directory), 12)
       await open(directory, adopt)
       assertHolds(await open(crashed(directory), adopt), writes)
       const again = crashed(directory)
       rmSync(journalOf(again))
-      assert.equal(await formatOf(again), 9)
+      assert.equal(await formatOf(again), 11)
       assertHolds(await open(again, adopt), writes)
     })
 
@@ -301,7 +301,7 @@ describe('the journal', function () {
       await append(disk, writes + 1, writes + 5)
       assert.deepEqual(warnings, [])
       const again = crashed(directory)
-      assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 9])
+      assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 11])
       assertHolds(await open(again, adopt), writes + 5)
     })
 
@@ -322,7 +322,7 @@ describe('the journal', function () {
         const again = crashed(directory)
         await closeDisk(disk)
         assert.deepEqual(warnings, [])
-        assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 9])
+        assert.deepEqual([existsSync(journalOf(again)), await formatOf(again)], [false, 11])
         assertHolds(await open(again, adopt), writes + 5)
       })
     }
@@ -339,17 +339,17 @@ describe('the journal', function () {
       const directory = freshDirectory()
       await append(await open(directory), 1, 5)
       const copy = crashed(directory)
-      assert.equal(await formatOf(copy), 10)
+      assert.equal(await formatOf(copy), 12)
       assertHolds(await open(copy, adopt), 5)
     })
   }
 
-  it('is gone after a stop, which leaves format 9', async () => {
+  it('is gone after a stop, which leaves format 11', async () => {
     const directory = freshDirectory()
     const disk = await open(directory)
     await append(disk, 1, 5)
     await closeDisk(disk)
-    assert.deepEqual([existsSync(journalOf(directory)), await formatOf(directory)], [false, 9])
+    assert.deepEqual([existsSync(journalOf(directory)), await formatOf(directory)], [false, 11])
     assertHolds(await open(directory), 5)
   })
 
@@ -364,7 +364,7 @@ describe('the journal', function () {
     isBroken = true
     await append(disk, 6, 6)
     const copy = crashed(directory)
-    assert.equal(await formatOf(copy), 9)
+    assert.equal(await formatOf(copy), 11)
     assertHolds(await open(copy, adopt), 6)
     await append(disk, 7, 8)
     assertHolds(await open(crashed(directory), adopt), 8)
@@ -511,11 +511,11 @@ describe('the journal', function () {
       assert.deepEqual(await reasonsOfStop(), [
         'the database could not be written (ENOSPC: No space left on device)',
       ])
-      assert.equal(await formatOf(directory), 10)
+      assert.equal(await formatOf(directory), 12)
       const next = await open(directory)
       assertHolds(next, 5)
       await closeDisk(next)
-      assert.deepEqual([existsSync(journalOf(directory)), await formatOf(directory)], [false, 9])
+      assert.deepEqual([existsSync(journalOf(directory)), await formatOf(directory)], [false, 11])
     })
 
     it('stays with a warning if a write still waits for disk space', async () => {
@@ -532,13 +532,13 @@ describe('the journal', function () {
       await refused
     })
 
-    it('stays with a warning if the write that sets format 10 has failed, but may be stored', async () => {
+    it('stays with a warning if the write that sets format 12 has failed, but may be stored', async () => {
       failBatches(systemError('EIO', 'i/o error'), true)
       await assert.rejects(append(disk, 1, 1))
       assert.deepEqual(await reasonsOfStop(), [
         'the database could not be written (EIO: i/o error)',
       ])
-      assert.equal(await formatOf(directory), 10)
+      assert.equal(await formatOf(directory), 12)
     })
 
     it('stays with a warning while a write is stalled', async () => {
@@ -558,7 +558,7 @@ describe('the journal', function () {
       failBatches(systemError('EIO', 'i/o error'))
       await assert.rejects(write(disk, value('vote', 2)))
       assert.deepEqual(await reasonsOfStop(), [])
-      assert.equal(await formatOf(directory), 9)
+      assert.equal(await formatOf(directory), 11)
     })
   })
 
