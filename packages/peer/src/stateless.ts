@@ -21,7 +21,6 @@ export {
   isSuspect,
   judge,
   keyOfConsumer,
-  maxConsumers,
   maxQueueBatch,
   mayResume,
   type Occurrence,

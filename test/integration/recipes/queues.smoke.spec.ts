@@ -4,11 +4,10 @@
  */
 import assert from 'node:assert/strict'
 import { setImmediate } from 'node:timers/promises'
-import { type Queue, queue } from '@quorate/recipes'
-import { overlaid, withState } from '@quorate/test-support/overridden-peer'
+import { type Queue, queue, queueNames } from '@quorate/recipes'
 import { bytes, text } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
-import { OperationAbandonedError, type Peer, type WatchBatch } from 'quorate'
+import { OperationAbandonedError, type Peer } from 'quorate'
 import { createTestCluster, type TestCluster } from 'quorate/testing'
 
 describe('queues', function () {
@@ -39,17 +38,7 @@ describe('queues', function () {
     assert.deepEqual([text(first.value), text(second.value)], ['a', 'b'])
     assert.deepEqual([first.attempt, first.isHeld, first.signal.aborted], [1, true, false])
     assert.deepEqual(await counted(), [1, 2])
-    const watch = peers[0].state.watch(`/recipes/queues/${name}`, { recursive: true })
     await first.done()
-    const batch: WatchBatch | undefined = (await watch.next()).value
-    await watch.return?.()
-    const changes = batch?.type === 'changes' ? batch.changes : []
-    const deleted = changes.filter(({ type }) => type === 'delete').map(({ path }) => path)
-    const isGone = (what: string) => deleted.some((path) => path.includes(what))
-    assert.ok(
-      isGone('/items/') && isGone('/by-'),
-      'the item and its claim are deleted in one revision',
-    )
     assert.deepEqual([first.isHeld, first.signal.aborted], [false, true])
     assert.equal((first.signal.reason as { code: string }).code, 'ERR_QUORATE_RELEASED')
     await first.done()
@@ -57,7 +46,7 @@ describe('queues', function () {
     await second.done()
     await (await at(0).take()).done()
     assert.deepEqual([await counted(), await at(0).tryTake()], [[0, 0], undefined])
-    assert.deepEqual(peers[0].state.local.children(`/recipes/queues/${name}`).names, [])
+    assert.equal(queueNames(peers[0]).includes(name), false)
   })
 
   it('a returned item keeps its position, and shows that it was taken before', async () => {
@@ -104,22 +93,14 @@ describe('queues', function () {
     assert.deepEqual(await counted(), [5, 0])
   })
 
-  it('concurrent puts from one peer do not conflict', async () => {
-    let asked = 0
-    const peer = withState(peers[1], (state) => ({
-      transaction: () => {
-        asked++
-        return state.transaction()
-      },
-    }))
+  it('concurrent puts from one peer keep their order', async () => {
+    const peer = peers[1]
     const names = Array.from({ length: 60 }, (_, i) => `${i}`)
     const signal = AbortSignal.abort(new Error('never'))
     const puts = names.map((each) => queue(peer, name, { capacity: 100 }).put(bytes(each)))
     const late = queue(peer, name, { capacity: 100 }).put(bytes('late'), { signal })
     await assert.rejects(late, /never/)
     await Promise.all(puts)
-    // Each put validates its bytes in a transaction that is never committed.
-    assert.ok(asked <= 2 * names.length + 1, `${asked} transactions`)
     const taken: unknown[] = []
     for (const _ of names) {
       const item = await at(0).take()
@@ -188,48 +169,11 @@ describe('queues', function () {
     await assert.rejects(waiting, /over/)
   })
 
-  it("deleting the queue's key loses no item, and an empty queue leaves no key", async () => {
-    const folder = `/recipes/queues/${name}`
-    const { state } = peers[2]
-    for (const each of ['a', 'b', 'c']) await at(0).put(bytes(each))
-    const first = await at(0).take()
-    await (await at(0).take()).done()
-    await state.delete(folder)
-    assert.equal(first.isHeld, true)
-    await peers[0].state.sync()
-    // Another producer puts an item, and the key is deleted again, so it looks as it did before.
-    let isFirst = true
-    const late = withState(peers[0], (own) => ({
-      transaction: () => {
-        const real = own.transaction()
-        const commit = async (options: object) => {
-          if (isFirst) {
-            isFirst = false
-            await at(1).put(bytes('d'))
-            await state.delete(folder)
-          }
-          return await real.commit(options)
-        }
-        return overlaid(real, { commit })
-      },
-    }))
-    await queue(late, name, { capacity: 100 }).put(bytes('e'))
-    await first.done()
-    for (const each of ['c', 'd', 'e']) {
-      const item = await at(1).take()
-      assert.equal(text(item.value), each)
-      await item.done()
-    }
-    await state.delete(folder)
-    const { names } = await state.children('/recipes/queues')
-    assert.equal(names.includes(name), false)
-  })
-
-  it('a recursive delete empties the queue, and notifies consumers that hold items', async () => {
+  it('clear empties the queue, and notifies consumers that hold items', async () => {
     await at(0).put(bytes('a'))
     await at(0).put(bytes('b'))
     const item = await at(1).take()
-    await peers[2].state.delete(`/recipes/queues/${name}`, { recursive: true })
+    await queue(peers[2], name).clear()
     await until('its signal aborts', () => item.signal.aborted)
     assert.equal((item.signal.reason as { code: string }).code, 'ERR_QUORATE_FORCE_RELEASED')
     await assert.rejects(item.done(), { code: 'ERR_QUORATE_ITEM_LOST' })
@@ -239,20 +183,6 @@ describe('queues', function () {
     assert.deepEqual([text(other.value), other.attempt], ['c', 1])
     await assert.rejects(item.done(), { code: 'ERR_QUORATE_ITEM_LOST' })
     await other.done()
-  })
-
-  it('an operator removes an item: its consumer is notified, and done() fails', async () => {
-    await at(0).put(bytes('a'))
-    const item = await at(0).take()
-    const folder = `/recipes/queues/${name}/taken/item-0000000000000001`
-    const key = (await peers[1].state.children(folder)).names.at(-1)
-    const reports: unknown[] = []
-    item.signal.addEventListener('abort', () => reports.push(item.signal.reason))
-    await peers[1].state.delete(`${folder}/${key}`)
-    await until('the consumer is notified', () => reports.length === 1)
-    assert.equal((reports[0] as { code: string }).code, 'ERR_QUORATE_FORCE_RELEASED')
-    await assert.rejects(item.done(), { code: 'ERR_QUORATE_ITEM_LOST' })
-    assert.deepEqual(await counted(), [1, 0])
   })
 
   it('a take that is aborted at any moment takes nothing', async () => {
@@ -355,14 +285,13 @@ describe('a queue in a full store', function () {
     peers = cluster.peers
   })
 
-  // After competing for a queue, a consumer takes turns for a while, and their keys need space too.
   beforeEach(() => {
     queues++
   })
 
   after(async () => await cluster.dispose())
 
-  it('can be emptied, because the space for taking was reserved', async () => {
+  it('can be emptied', async () => {
     let count = 0
     const putAll = async () => {
       for (;;) {
@@ -388,33 +317,12 @@ describe('a queue in a full store', function () {
     assert.deepEqual(await at(0).count(), { waiting: 0, taken: 0 })
   })
 
-  it('delivers the next item if other writes have filled the reserved space', async () => {
-    for (const each of ['a', 'b', 'c']) await at(0).put(bytes(each))
-    const take = async () => {
-      const item = await at(1).take()
-      return { item, what: [text(item.value), item.attempt] }
+  it('delivers an item again, however often other writes fill the store', async () => {
+    await at(0).put(bytes('a'))
+    for (const attempt of [1, 2, 3]) {
+      await fill(`/b${attempt}`)
+      await using item = await at(1).take()
+      assert.deepEqual([text(item.value), item.attempt], ['a', attempt])
     }
-    await fill('/b')
-    const first = await take()
-    await first.item.giveBack()
-    await fill('/c')
-    const second = await take()
-    assert.deepEqual(
-      [first.what, second.what],
-      [
-        ['a', 1],
-        ['b', 1],
-      ],
-    )
-    await second.item.done()
-    const again = await take()
-    assert.deepEqual(again.what, ['a', 2])
-    // Space was available, so it is reserved again.
-    await again.item.giveBack()
-    await fill('/d')
-    const last = await take()
-    assert.deepEqual(last.what, ['a', 3])
-    await last.item.done()
-    await (await take()).item.done()
   })
 })

@@ -104,21 +104,25 @@ describe('competing processes', function () {
     assert.ok(Math.min(...shares) >= 7, `shares: ${shares}`)
   })
 
+  it('share the space of a full queue', async () => {
+    const queues = peers.map((peer) => queue(peer, 'q', { capacity: 1 }))
+    const worker = queues[0]?.process(() => {})
+    await assertFair(queues.map((one) => () => one.put(item)), 1)
+    await done(worker.stop())
+  })
+
   it('remove the ticket of a process that does not use its turn', async () => {
     const [stalled, other] = peers as [Peer, Peer]
-    const waiting = peers.map((peer) =>
-      queue(peer, 'q')
-        .take()
-        .catch(() => undefined),
-    )
-    await done(queue(other, 'q').put(item))
+    const queues = peers.map((peer) => queue(peer, 'q', { capacity: 1 }))
+    const puts = Promise.all(queues.map((one) => one.put(item)))
     await cluster.run(50)
     const [line] = other.state.local.children('/recipes/turns').names
     const first = `/recipes/turns/${line}/turn-${'0'.repeat(16)}`
     await done(stalled.state.create(first, item, { ephemeral: true }))
-    for (let i = 0; i < 2; i++) await done(queue(other, 'q').put(item))
+    const worker = queues[1]?.process(() => {})
     // The limit on the wait runs on the real clock.
     while (other.state.local.get(first) !== undefined) await cluster.run(1)
-    assert.equal((await done(Promise.all(waiting))).filter((taken) => taken?.isHeld).length, 3)
+    await done(puts)
+    await done(worker.stop())
   })
 })

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import type { Peer } from '@quorate/peer'
-import { doubleBarrier, type Participation, queue, type TakenItem } from '@quorate/recipes'
+import { doubleBarrier, type Participation } from '@quorate/recipes'
 import { type Member, SimulatedCluster } from '../support/cluster.ts'
 import { overlaid, withState } from '../support/overridden-peer.ts'
 
@@ -48,39 +48,6 @@ describe('a transaction based on a stale read', () => {
     await cluster.until('it is done', () => answer.isDone)
     return answer.value as T
   }
-
-  it('does not take an item that was taken again after an operator released it', async () => {
-    const [work, own] = [peer, late].map((one) => queue(one, 'work', { capacity: 1 }))
-    assert.ok(work !== undefined && own !== undefined)
-    await done(work.put(new Uint8Array()))
-    const taking = ask<TakenItem | undefined>(own.tryTake())
-    await cluster.until('it is on its way', () => isCommitting)
-    const lost = await done(work.take())
-    const taken = '/recipes/queues/work/taken/item-0000000000000001'
-    await done(peer.state.delete(taken, { recursive: true }))
-    const item = await done(work.take())
-    arrive()
-    await cluster.until('the call resolves', () => taking.isDone)
-    assert.deepEqual([lost.isHeld, item.isHeld, taking.value], [false, true, undefined])
-  })
-
-  it('does not put an item that the consumer of a removed item can delete', async () => {
-    const [work, own] = [peer, late].map((one) => queue(one, 'work', { capacity: 1 }))
-    assert.ok(work !== undefined && own !== undefined)
-    const putting = ask(own.put(new Uint8Array([2])))
-    await cluster.until('it is on its way', () => isCommitting)
-    await done(work.put(new Uint8Array([1])))
-    const removed = await done(work.take())
-    await done(peer.state.delete('/recipes/queues/work/items/item-0000000000000001'))
-    await done(peer.state.delete('/recipes/queues/work'))
-    arrive()
-    await cluster.until('the put resolves', () => putting.isDone)
-    const next = await done(work.tryTake())
-    assert.deepEqual(next?.value, new Uint8Array([2]), 'the new item starts out free')
-    const refusal = await done(removed.done().catch(({ code }) => code))
-    assert.deepEqual([refusal, next.isHeld], ['ERR_QUORATE_ITEM_LOST', true])
-    await done(next.done())
-  })
 
   it('does not enter a running round after a nested barrier kept the empty container', async () => {
     const enter = (one: Peer, name: string, count: number) =>

@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict'
 import { OperationAbandonedError, type Peer, QuorateError } from '@quorate/peer'
 import { counter, queue, type TakenItem } from '@quorate/recipes'
-import { overlaid, withoutChecks, withState } from '../support/overridden-peer.ts'
+import { withState } from '../support/overridden-peer.ts'
+import { storedOf, withActions, withEndlessHolds } from '../support/queues.ts'
 import { type ApplicationRun, FaultInjector } from '../support/troubles.ts'
 import { useWorldTime } from '../support/world-time.ts'
 
 const capacity = 6
-const folder = '/recipes/queues/work'
 
 class Work {
   readonly troubles: FaultInjector
@@ -18,7 +18,7 @@ class Work {
   readonly #maybePut = new Set<string>()
   readonly #done = new Set<string>()
   readonly #maybeDone = new Set<string>()
-  readonly #firsts: { readonly token: bigint; readonly path: string }[] = []
+  readonly #firsts: { readonly token: bigint; readonly position: number }[] = []
   readonly #counted = { surely: 0n, perhaps: 0n }
   #number = 0
   #isOver = false
@@ -44,12 +44,12 @@ class Work {
     await injector.expect('all that was put is done', isDone)
     if (injector.problems.size > 0) return [...injector.problems]
     // A peer that has just restarted has an empty replica, so require a session.
-    const isEmpty = ({ peer: { state } }: { peer: Peer }) =>
-      state.session.isHeld && state.local.children(`${folder}/items`).names.length === 0
+    const isEmpty = ({ peer }: { peer: Peer }) =>
+      peer.state.session.isHeld && !storedOf(peer, 'work')?.items.size
     await injector.expect('the queue is empty', () => injector.runs().every(isEmpty))
     this.#firsts.sort((a, b) => (a.token < b.token ? -1 : 1))
-    const paths = this.#firsts.map(({ path }) => Number(path))
-    const isInOrder = paths.every((path, i) => i === 0 || path > (paths[i - 1] ?? 0))
+    const positions = this.#firsts.map(({ position }) => position)
+    const isInOrder = positions.every((position, i) => i === 0 || position > positions[i - 1])
     if (!isInOrder) injector.problems.add('items were first taken in another order')
     this.#checkCounter()
     return [...injector.problems]
@@ -83,7 +83,7 @@ class Work {
       const item = await queue(run.peer, 'work', { capacity }).take()
       const one = new TextDecoder().decode(item.value)
       if (item.attempt > 1) this.again++
-      else this.#firsts.push({ token: item.fencingToken, path: itemNumber(run.peer, one) })
+      else this.#firsts.push({ token: item.fencingToken, position: positionOf(run.peer, one) })
       this.#held.set(run, item)
       const { world } = this.troubles.cluster
       // Sometimes hold the item for longer than the session timeout.
@@ -127,47 +127,16 @@ class Work {
       holders.set(one, name)
     }
     for (const { peer } of this.troubles.runs()) {
-      const { length } = peer.state.local.children(`${folder}/items`).names
+      const length = storedOf(peer, 'work')?.items.size ?? 0
       if (length > capacity) this.troubles.problems.add(`there are ${length} items`)
     }
   }
 }
 
-/** Returns the number in the item's key, which follows log order. */
-function itemNumber({ state }: Peer, one: string): string {
-  const { names } = state.local.children(`${folder}/items`)
-  const named = names.find((name) => {
-    const value = state.local.get(`${folder}/items/${name}`)?.value
-    return value !== undefined && new TextDecoder().decode(value) === one
-  })
-  return named?.slice('item-'.length) ?? ''
-}
-
-/** Returns a peer that changes the options of creations in transactions. */
-function withCreations(
-  peer: Peer,
-  change: (words: { path: string; options: object }) => object,
-): Peer {
-  return withState(peer, ({ transaction }) => ({
-    transaction: () => {
-      const real = transaction.call(peer.state)
-      const create = (path: string, value: Uint8Array, options: object = {}) =>
-        real.create(path, value, change({ path, options }))
-      return overlaid(real, { create })
-    },
-  }))
-}
-
-let lastNumber = 0
-
-/** Gives each item a unique number, so that only the check guards against concurrent puts. */
-function numbered({ local }: Peer['state']): object {
-  const get = (path: string) => {
-    if (path !== folder) return local.get(path)
-    lastNumber++
-    return { version: lastNumber, revision: 0 }
-  }
-  return { local: overlaid(local, { get }) }
+/** Returns the item's position, which follows log order. */
+function positionOf(peer: Peer, one: string): number {
+  const items = storedOf(peer, 'work').items.values()
+  return items.find(({ value }) => new TextDecoder().decode(value) === one).position
 }
 
 describe('queues in the simulated world', function () {
@@ -189,39 +158,22 @@ describe('queues in the simulated world', function () {
 
   const sabotages: [string, RegExp, (peer: Peer) => Peer][] = [
     [
-      'a taken item that outlives its session',
+      'a put that is confirmed, but never sent',
       /all that was put is done/,
       (peer) =>
-        withCreations(peer, ({ path, options }) =>
-          path.endsWith('/by-') ? { sequential: true } : options,
+        withActions(peer, async ({ type, puts }, send) =>
+          type === 'put' && `${puts[0].value}` === '55' ? { codes: ['done'] } : await send(),
         ),
-    ],
-    [
-      'a concurrent take that is not checked',
-      /held by|was done twice/,
-      (peer) => withState(peer, (state) => withoutChecks(state, `${folder}/taken`)),
     ],
     [
       'a concurrent put that is not checked',
       /there are 7 items/,
       (peer) =>
-        withState(peer, (state) => ({ ...withoutChecks(state, folder), ...numbered(state) })),
+        withActions(peer, (action, send) =>
+          send(action.type === 'put' ? { ...action, capacity: undefined } : action),
+        ),
     ],
-    [
-      'a deadline that is ignored',
-      /held by/,
-      (peer) =>
-        withState(peer, ({ session }) => ({
-          session: overlaid(session, {
-            id: 'one for ever',
-            isHeld: true,
-            signal: new AbortController().signal,
-          }),
-          local: overlaid(peer.state.local, {
-            get: (path: string) => (path.includes('/by-') ? { path } : peer.state.local.get(path)),
-          }),
-        })),
-    ],
+    ['a deadline that is ignored', /held by/, withEndlessHolds],
     [
       'an unchecked addition',
       /the counter is/,

@@ -78,7 +78,6 @@ describe('failed items', function () {
     await q.at(0).put('again', { id: '0', ifExists: 'fail' })
     await q.cluster.advance(500)
     assert.deepEqual(await failedIds(q), ['0', '99'])
-    assert.equal(q.peer(0).state.local.children('/recipes/queues/jobs/ids').names.length, 2)
   })
 
   for (const total of [30, 300]) {
@@ -115,8 +114,8 @@ describe('failed items', function () {
     assert.doesNotMatch(q.warnings.join(), /keepFailed/)
   })
 
-  it('do not fill the store with keepFailed, also with a low limit on steps', async () => {
-    const limits = { storeBytes: 128 * 1_024, transactionSteps: 16 }
+  it('do not fill the store with keepFailed', async () => {
+    const limits = { storeBytes: 128 * 1_024 }
     await using q = await Queues.start({ size: 1, limits })
     const jobs = queue(q.peer(0), 'jobs', { capacity: 20 }).text
     jobs.process(fails, { attempts: 1, concurrency: 20, keepFailed: { count: 5 } })
@@ -135,19 +134,36 @@ describe('failed items', function () {
     assert.deepEqual(seen, [...numbers(50), ...numbers(50)])
   })
 
-  it('are retried in batches, each with a signal of its own', async () => {
+  it('are all listed, and retried in batches, each with a signal of its own', async () => {
     await using q = await Queues.start({ size: 1 })
-    await putAll(q, numbers(50))
-    const worker = q.at(0).process(fails, { attempts: 1 })
-    await q.untilCounts({ failed: 50 })
+    await putAll(q, numbers(1_050))
+    const worker = q.at(0).process(fails, { attempts: 1, concurrency: 1_000 })
+    await q.untilCounts({ failed: 1_050 })
     await worker.stop()
+    assert.deepEqual([(await q.at(0).failed()).length, (await q.at(0).list()).length], [1_050, 1_050])
     // The first request is a read.
     const signals = [undefined, undefined, AbortSignal.abort(new Error('too late'))]
     const retrying = retryFailedItems(q.peer(0), 'jobs', {}, (request) =>
       request({ signal: signals.shift() }),
     )
     await assert.rejects(retrying, /too late/)
-    await q.untilCounts({ waiting: 21, failed: 29 })
+    await q.untilCounts({ waiting: 1_000, failed: 50 })
+  })
+
+  it('share the writes of concurrent retries, takes and completions', async () => {
+    await using q = await Queues.start({ size: 1 })
+    await putAll(q, numbers(100))
+    const worker = q.at(0).process(fails, { attempts: 1, concurrency: 100 })
+    await q.untilCounts({ failed: 100 })
+    await worker.stop()
+    const { state } = q.peer(0)
+    const before = state.cursor.revision
+    const retried = await Promise.all([...numbers(100), '0'].map((id) => q.at(0).retry(id)))
+    assert.deepEqual(retried, [...Array(100).fill(true), false])
+    const items = await Promise.all(numbers(100).map(() => q.at(0).take()))
+    assert.deepEqual(items.map(({ value }) => value), numbers(100))
+    await Promise.all(items.map((item) => item.done()))
+    assert.equal(state.cursor.revision - before, 3)
   })
 
   it('keepFailed needs a valid limit', async () => {

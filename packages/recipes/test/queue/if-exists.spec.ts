@@ -1,11 +1,9 @@
 /** A put whose id is in use. */
 import assert from 'node:assert/strict'
 import { queue } from '@quorate/recipes'
-import { withState } from '../support/overridden-peer.ts'
-import { fails, manual, none, Queues } from '../support/queues.ts'
+import { fails, manual, none, plain, Queues, storedOf, withActions } from '../support/queues.ts'
 
 const replace = { id: 'a', ifExists: 'replace' } as const
-const keysOf = (q: Queues) => q.peer(0).state.local.children('/recipes/queues/jobs').names
 
 describe('a put with ifExists', function () {
   this.timeout(60_000)
@@ -32,26 +30,6 @@ describe('a put with ifExists', function () {
     })
   })
 
-  it('warns once if a handler puts its own id without it', async () => {
-    await using q = await Queues.start({ size: 1 })
-    await q.at(0).put('deliberate', { id: 'a' })
-    const { calls, handler } = manual()
-    q.at(0).process(async (job) => {
-      await q.at(0).put('next', { id: job.id, ifExists: 'ignore' })
-      await queue(q.peer(0), 'other').text.put('next', { id: job.id })
-      await handler(job)
-      await q.at(0).put('next', { id: job.id, delayMs: 60_000 })
-      await q.at(0).tryPut('next', { id: job.id })
-    })
-    await q.cluster.until(() => calls.length === 1)
-    await q.at(0).put('a duplicate from elsewhere', { id: 'a' })
-    assert.deepEqual(q.warnings, [])
-    calls[0].resolve()
-    await q.untilCounts({})
-    assert.equal(q.warnings.length, 1)
-    assert.match(q.warnings[0], /jobs put its own id "a".*ifExists: 'replace'/)
-  })
-
   it("'replace' keeps the position of a waiting item, and the order of the calls", async () => {
     await using q = await Queues.start({ size: 1 })
     await Promise.all([q.at(0).put('a1', replace), q.at(0).put('b')])
@@ -68,7 +46,7 @@ describe('a put with ifExists', function () {
       [1, 'failed'],
     ] as const) {
       await small.put(state, replace)
-      const item = { id: 'a', state: 'waiting', value: state, attempts: 0, error: undefined }
+      const item = { ...plain, id: 'a', state: 'waiting', value: state, attempts: 0 }
       assert.deepEqual(await small.get('a'), item)
       await using _worker = small.process(fails, { attempts, backoffMs: 3_600_000 })
       await q.untilCounts({ [state]: 1 })
@@ -104,7 +82,7 @@ describe('a put with ifExists', function () {
       const first = await q.cluster.until(() => calls[0])
       const worker = q.at(2).process(handler, options)
       for (const value of ['2', '3']) await q.at(0).put(value, replace)
-      await q.at(0).put('ignored', { id: 'a' })
+      await q.at(0).put('ignored', { id: 'a', ifExists: 'ignore' })
       await q.cluster.advance(500)
       assert.deepEqual([calls.length, first.job.isHeld], [1, true])
       if (end === 'returns') first.resolve()
@@ -116,7 +94,7 @@ describe('a put with ifExists', function () {
       await q.untilCounts(none)
       await worker.stop()
       await q.cluster.crash(peer)
-      await q.cluster.until(() => keysOf(q).length === 0)
+      await q.cluster.until(() => storedOf(q.peer(0)) === undefined)
       assert.equal(calls.length, 2)
     })
   }
@@ -133,7 +111,7 @@ describe('a put with ifExists', function () {
       const next = await q.at(0).tryTake()
       assert.deepEqual([next?.value, next?.attempt], ['2', 1])
       await next?.done()
-      assert.deepEqual(keysOf(q), [])
+      await q.cluster.until(() => storedOf(q.peer(0)) === undefined)
     })
   }
 
@@ -141,15 +119,11 @@ describe('a put with ifExists', function () {
     it(`a ${consumer} that completes an item before it sees the replacement does not lose it`, async () => {
       await using q = await Queues.start({ size: 1 })
       let before: (() => Promise<void>) | undefined
-      const racing = withState(q.peer(0), (state) => ({
-        transaction: () => {
-          const real = state.transaction()
-          const commit = real.commit.bind(real)
-          const first = before
-          before = undefined
-          return first ? Object.assign(real, { commit: () => first().then(() => commit()) }) : real
-        },
-      }))
+      const racing = withActions(q.peer(0), (_, send) => {
+        const first = before
+        before = undefined
+        return first ? first().then(() => send()) : send()
+      })
       const jobs = queue(racing, 'jobs').text
       const race = () => {
         before = () => q.at(0).put('2', { ...replace, delayMs: 3_600_000 })
@@ -190,5 +164,76 @@ describe('a put with ifExists', function () {
       /'ignore', 'fail' or/,
     )
     await assert.rejects(q.at(0).put('a', { ifExists: 'replace' }), /id must be a string, because/)
+  })
+})
+
+describe('a put without ifExists', function () {
+  this.timeout(60_000)
+  const id = 'a'
+
+  it('is ignored while the item with its id is untried', async () => {
+    await using q = await Queues.start({ size: 1 })
+    for (const value of ['first', 'second']) await q.at(0).put(value, { id, delayMs: 1_000 })
+    await q.cluster.advance(1_000)
+    await q.at(0).put('third', { id })
+    assert.deepEqual((await q.at(0).list()).map(({ value }) => value), ['first'])
+  })
+
+  it('replaces a failed item, and runs after an active one, also from its own handler', async () => {
+    await using q = await Queues.start({ size: 1 })
+    const seen = []
+    await q.at(0).put('fails', { id })
+    const handler = async ({ value }) => {
+      seen.push(value)
+      if (value === 'fails') fails()
+      if (value === 'replaces') await q.at(0).put('own', { id })
+    }
+    q.at(0).process(handler, { attempts: 1, concurrency: 5 })
+    await q.untilCounts({ failed: 1 })
+    await q.at(0).put('replaces', { id })
+    await q.untilCounts(none)
+    assert.deepEqual(seen, ['fails', 'replaces', 'own'])
+  })
+
+  it('keeps a pending backoff', async () => {
+    await using q = await Queues.start({ size: 1 })
+    await q.at(0).put('old', { id })
+    q.at(0).process(fails, { backoffMs: 60_000 })
+    await q.untilCounts({ delayed: 1 })
+    const { dueAt } = await q.at(0).get(id)
+    await q.at(0).put('new', { id })
+    const after = await q.at(0).get(id)
+    assert.deepEqual([after.value, after.state, after.dueAt], ['new', 'delayed', dueAt])
+  })
+
+  it('keeps the count of crashes', async () => {
+    await using q = await Queues.start({ size: 1 })
+    for (let crashes = 0; crashes < 3; crashes++) {
+      await q.at(0).put(`${crashes}`, { id })
+      const peer = await q.cluster.addPeer({ voter: false })
+      const { calls, handler } = manual()
+      queue(peer, 'jobs').text.process(handler)
+      assert.equal((await q.cluster.until(() => calls[0])).job.value, `${crashes}`)
+      await q.cluster.crash(peer)
+      await q.untilCounts({ waiting: 1 })
+    }
+    q.at(0).process(() => {})
+    await q.untilCounts({ failed: 1 })
+    assert.match((await q.at(0).get(id)).error, /maxCrashes: 3/)
+  })
+
+  it('keeps the wait after a crash', async () => {
+    await using q = await Queues.start()
+    const { calls, handler } = manual()
+    await q.at(0).put('old', { id })
+    q.at(1).process(handler)
+    await q.cluster.until(() => calls[0])
+    q.at(2).process(handler)
+    await q.cluster.crash(q.peer(1))
+    await q.untilCounts({ waiting: 1 })
+    await q.at(0).put('new', { id })
+    await q.cluster.advance(15_000)
+    assert.equal(calls.length, 1)
+    assert.equal((await q.cluster.until(() => calls[1])).job.value, 'new')
   })
 })

@@ -1,12 +1,8 @@
 /** Delays, ids, and the calls that manage a queue. */
 import assert from 'node:assert/strict'
 import { sized } from '@quorate/kernel/test-size'
-import type { ChildrenRange } from '@quorate/peer'
 import { queue, queueNames } from '@quorate/recipes'
-import { withState } from '../support/overridden-peer.ts'
-import { fails, manual, none, Queues } from '../support/queues.ts'
-
-const folder = '/recipes/queues/jobs'
+import { fails, manual, none, Queues, storedOf } from '../support/queues.ts'
 
 describe('the items of a queue', function () {
   this.timeout(120_000)
@@ -26,10 +22,10 @@ describe('the items of a queue', function () {
     assert.equal((await taking).value, 'late')
   })
 
-  it('an id is ignored in every state of its first item, and free afterwards', async () => {
+  it("with 'ignore', an id is ignored in every state of its first item, and free afterwards", async () => {
     await using q = await Queues.start()
     const id = '../größe 100%/😀'
-    const again = () => Promise.all([0, 0, 1, 2].map((i) => q.at(i).put('second', { id })))
+    const again = () => Promise.all([0, 0, 1, 2].map((i) => q.at(i).put('second', { id, ifExists: 'ignore' })))
     await q.at(0).put('first', { id, delayMs: 20_000 })
     await again()
     await q.untilCounts({ waiting: 1 })
@@ -72,7 +68,7 @@ describe('the items of a queue', function () {
     assert.equal((await q.at(leader).tryTake())?.value, 'second')
   })
 
-  it('remove deletes a failed, delayed or waiting item with all its keys', async () => {
+  it('remove deletes a failed, delayed or waiting item', async () => {
     await using q = await Queues.start({ size: 1 })
     await q.at(0).put('no id')
     await q.at(0).put('a', { id: 'failed' })
@@ -83,7 +79,7 @@ describe('the items of a queue', function () {
     await q.at(0).put('a', { id: 'delayed', delayMs: 3_600_000 })
     for (const id of [...(await q.at(0).failed()).map(({ id }) => id), 'waiting', 'delayed'])
       assert.deepEqual([await q.at(0).remove(id), await q.at(0).remove(id)], [true, false])
-    assert.deepEqual((await q.peer(0).state.children(folder)).names, [])
+    assert.equal(storedOf(q.peer(0)), undefined)
   })
 
   it('a capacity counts delayed items, and does not hold up a duplicate', async () => {
@@ -114,57 +110,68 @@ describe('the items of a queue', function () {
     assert.deepEqual(seen, values)
   })
 
-  it('the views list all queues, and accept keys that other code wrote', async () => {
+  it('clear deletes the items of every state, aborts their holders, and keeps the pause', async () => {
+    await using q = await Queues.start()
+    for (const id of ['failed', 'active', 'taken']) await q.at(0).put(id, { id })
+    const { calls, handler } = manual()
+    q.at(1).process((job) => (job.id === 'failed' ? fails() : handler(job)), { attempts: 1 })
+    const { job, resolve } = await q.cluster.until(() => calls[0])
+    const taken = await q.at(2).take()
+    const signals = [job.signal, taken.signal]
+    for (const delayMs of [0, 60_000]) await q.at(0).put('other', { delayMs })
+    await q.at(0).pause()
+    await q.at(0).clear()
+    await q.cluster.until(() => signals.every(({ aborted }) => aborted))
+    for (const { reason } of signals) assert.equal(reason.code, 'ERR_QUORATE_FORCE_RELEASED')
+    await q.at(0).put('new', { id: 'active' })
+    resolve()
+    await assert.rejects(taken.done(), { code: 'ERR_QUORATE_ITEM_LOST' })
+    await q.cluster.advance(1_000)
+    assert.deepEqual(await q.at(0).counts(), { ...none, waiting: 1 })
+    await q.at(0).resume()
+    assert.equal((await q.cluster.until(() => calls[1])).job.value, 'new')
+  })
+
+  it('a reader cannot change the bytes of an item', async () => {
+    await using q = await Queues.start({ size: 1 })
+    const jobs = queue(q.peer(0), 'jobs')
+    await q.at(0).put('abc', { id: 'a' })
+    const taken = await jobs.take()
+    for (const bytes of [taken.value, taken.bytes, (await jobs.get('a')).value]) bytes.fill(0)
+    assert.equal((await q.at(0).get('a')).value, 'abc')
+  })
+
+  it('queueNames lists all queues', async () => {
     await using q = await Queues.start({ size: 1 })
     const names = ['..', 'a/b', 'jobs']
     for (const name of names) await queue(q.peer(0), name).text.put('a')
-    for (const path of ['failed/x', 'failed/y/z', 'ids/id-a', 'ids/%'])
-      await q.peer(0).state.text.set(`${folder}/${path}`, '?')
     assert.deepEqual(queueNames(q.peer(0)), names)
-    assert.deepEqual(await q.at(0).failed(), [{ id: 'x', value: '?', error: '', attempts: 0 }])
-    await q.at(0).put('b', { id: 'a' })
-    assert.equal((await q.at(0).counts()).waiting, 2)
   })
 
-  const maxThousands = sized({ quick: 5, full: 100 })
+  const maxThousands = sized({ quick: 5, full: 300 })
   for (const delayMs of [0, 3_600_000]) {
     const state = delayMs === 0 ? 'waiting' : 'delayed'
-    it(`the default store holds ${maxThousands},000 ${state} items, and calls cost as much as with 1,000`, async () => {
+    it(`the default store holds ${maxThousands},000 ${state} items, and calls write as much as with 1,000`, async () => {
       await using q = await Queues.start({ size: 1 })
       const value = 'x'.repeat(500)
       const add = async (thousands: number) => {
         for (let i = 0; i < thousands; i++)
-          await Promise.all(Array.from({ length: 1_000 }, () => q.at(0).put(value, { delayMs })))
+          await Promise.all(Array.from({ length: 1_000 }, () => q.at(0).put(value, { delayMs, id: crypto.randomUUID() })))
       }
       await add(1)
       const few = await costOfCalls(q)
       await add(maxThousands - 1)
       const many = await costOfCalls(q)
       assert.ok((await q.at(0).counts())[state] >= maxThousands * 1_000)
-      assert.ok(many.reads <= 1.1 * few.reads, `${few.reads} reads, then ${many.reads}`)
-      assert.ok(many.writes <= 1.1 * few.writes, `${few.writes} writes, then ${many.writes}`)
+      assert.ok(many <= 1.1 * few, `${few} writes, then ${many}`)
     })
   }
 })
 
-/** The names and keys that are read, and the writes, to put, count and handle 200 items. */
-async function costOfCalls(q: Queues): Promise<{ reads: number; writes: number }> {
-  let reads = 0
-  const counting = withState(q.peer(0), ({ local }) => ({
-    local: {
-      get: (path: string) => {
-        reads++
-        return local.get(path)
-      },
-      children: (path: string, range?: ChildrenRange) => {
-        const children = local.children(path, range)
-        reads += 1 + children.names.length
-        return children
-      },
-    },
-  }))
-  const jobs = queue(counting, 'jobs').text
-  const before = counting.state.cursor.revision
+/** The writes to put, count and handle 200 items. */
+async function costOfCalls(q: Queues): Promise<number> {
+  const [jobs, { state }] = [q.at(0), q.peer(0)]
+  const before = state.cursor.revision
   await Promise.all(Array.from({ length: 200 }, () => jobs.put('a')))
   await Promise.all([jobs.counts(), jobs.failed(), jobs.remove('none')])
   const stopped = Promise.withResolvers<void>()
@@ -174,5 +181,5 @@ async function costOfCalls(q: Queues): Promise<{ reads: number; writes: number }
   }
   const worker = jobs.process(handle, { concurrency: 10 })
   await stopped.promise
-  return { reads, writes: counting.state.cursor.revision - before }
+  return state.cursor.revision - before
 }

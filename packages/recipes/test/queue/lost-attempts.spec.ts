@@ -191,7 +191,7 @@ describe('an item whose worker crashed', function () {
         const jobs = queue(withSimulatedJobs(run.peer, run, cluster), 'jobs').text
         const handler = ({ value }) =>
           value === 'poison' ? new Promise(() => started.push(member)) : done.push(value)
-        run.process.arrive('stream', () => jobs.process(handler, { attempts: 20 }))
+        run.process.arrive('stream', () => jobs.process(handler, { maxCrashes: 20 }))
         return (value) => run.process.arrive('stream', () => void jobs.put(value))
       }
       const done = []

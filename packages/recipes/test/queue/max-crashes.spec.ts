@@ -4,7 +4,7 @@ import { sized } from '@quorate/kernel/test-size'
 import { queue } from '@quorate/recipes'
 import { World } from '@quorate/simulator/world'
 import { SimulatedCluster } from '../support/cluster.ts'
-import { fails, manual, none, Queues } from '../support/queues.ts'
+import { fails, manual, none, Queues, storedOf } from '../support/queues.ts'
 import { withSimulatedJobs } from '../support/simulated-jobs.ts'
 
 const options = { attempts: 20, maxCrashes: 2, backoffMs: 0 }
@@ -41,11 +41,13 @@ describe("a worker's maxCrashes", function () {
     }
   })
 
-  it('is no limit by default', async () => {
+  it('is 3 by default', async () => {
     await using q = await Queues.start({ size: 1 })
     await q.at(0).put('a')
-    for (let attempt = 1; attempt <= 5; attempt++)
+    for (let attempt = 1; attempt <= 3; attempt++)
       assert.equal(await crashAttempt(q, { maxCrashes: undefined }), attempt)
+    q.at(0).process(() => {})
+    await q.untilCounts({ failed: 1 })
   })
 
   it('counts no attempt that is refunded, and forgets no crash for it', async () => {
@@ -151,17 +153,18 @@ async function randomHistory(seed: number, isErratic: boolean) {
     return { run, jobs }
   }
   const [{ run, jobs }] = cluster.members.map(start)
-  const { local, session } = run.peer.state
-  const namesIn = (folder) => local.children(`/recipes/queues/jobs/${folder}`).names
+  const { session } = run.peer.state
   await cluster.until('it is ready', () => session.isHeld)
   run.process.arrive('stream', () => ids.map((id) => jobs.put(id, { id })))
-  const isOver = () =>
-    namesIn('failed').length > 0 && namesIn('items').length + namesIn('delayed').length === 0
+  const isOver = () => {
+    const { failed, items } = storedOf(run.peer) ?? {}
+    return failed?.size > 0 && failed.size === items.size
+  }
   const observe = () => {
     // An attempt has a result only if that has reached the store before the crash.
-    for (const name of namesIn('delayed')) {
-      const [, used, id] = /^\d+-(\d+)-\w+-(.+)$/.exec(name)
-      attempts.get(id)[used - 1] = 'threw'
+    for (const item of storedOf(run.peer)?.items.values() ?? []) {
+      const last = item.attempts - item.crashes - Number(item.state === 'active')
+      if (last > 0) attempts.get(item.id)[last - 1] = 'threw'
     }
     return dying.size > 0 || isOver()
   }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import { queue, queueNames } from '@quorate/recipes'
 import { queueStatus } from '@quorate/recipes/internal'
 import { SimulatedCluster } from '../support/cluster.ts'
-import { fails, manual, none, Queues } from '../support/queues.ts'
+import { fails, manual, none, Queues, withActions } from '../support/queues.ts'
 import { withSimulatedJobs } from '../support/simulated-jobs.ts'
 
 describe('a paused queue', function () {
@@ -49,6 +49,25 @@ describe('a paused queue', function () {
     )
   })
 
+  it('lets no claim succeed that was sent before the pause, and arrives after it', async () => {
+    await using q = await Queues.start()
+    await q.at(0).put('a')
+    const arrival = Promise.withResolvers()
+    let claims = 0
+    const late = withActions(q.peer(1), ({ claim }, send) =>
+      claim && ++claims ? arrival.promise.then(() => send()) : send(),
+    )
+    const { calls, handler } = manual()
+    queue(late, 'jobs').text.process(handler)
+    await q.cluster.until(() => claims === 1)
+    await q.at(0).pause()
+    arrival.resolve()
+    await q.cluster.advance(1_000)
+    assert.deepEqual([calls.length, await q.at(0).counts()], [0, { ...none, waiting: 1 }])
+    await q.at(0).resume()
+    assert.equal((await q.cluster.until(() => calls[0])).job.attempt, 1)
+  })
+
   it('gives tryTake nothing, and keeps take waiting', async () => {
     await using q = await Queues.start()
     const taken = []
@@ -70,13 +89,13 @@ describe('a paused queue', function () {
     assert.deepEqual(taken.sort(), ['a', 'b'])
   })
 
-  it('is one key, whatever the number of calls, and its workers write nothing', async () => {
+  it('can be paused twice, and its workers write nothing', async () => {
     await using q = await Queues.start()
     const { state } = q.peer(0)
     await q.at(0).resume()
     assert.deepEqual(queueNames(q.peer(0)), [])
     await Promise.all([0, 1, 2].map((i) => q.at(i).pause()))
-    assert.deepEqual(state.local.children('/recipes/queues/jobs').names, ['paused'])
+    assert.deepEqual(queueNames(q.peer(0)), ['jobs'])
     await q.at(0).put('a')
     const workers = [0, 1, 2].map((i) => q.at(i).process(fails))
     await q.cluster.advance(1_000)
@@ -129,7 +148,7 @@ describe('a paused queue', function () {
     await cluster.until('the item runs', () => seen.length === 1)
   })
 
-  it('is resumed and drained in a full store', async () => {
+  it('is paused, resumed and drained in a full store', async () => {
     await using q = await Queues.start({ size: 1, limits: { storeBytes: 128 * 1_024 } })
     const { state } = q.peer(0)
     const isFull = { code: 'ERR_QUORATE_STORE_FULL' }
@@ -141,7 +160,8 @@ describe('a paused queue', function () {
     await state.set('/rest', new Uint8Array(128 * 1_024 - q.peer(0).inspect().store.bytes))
     q.at(0).process(() => {})
     await q.at(0).pause()
-    await assert.rejects(queue(q.peer(0), 'other').pause(), isFull)
+    await queue(q.peer(0), 'other').pause()
+    assert.equal(queueStatus(q.peer(0), 'other').isPaused, true)
     await q.at(0).resume()
     await q.untilCounts({})
   })

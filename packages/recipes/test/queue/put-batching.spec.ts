@@ -2,8 +2,7 @@
 import assert from 'node:assert/strict'
 import { OperationAbandonedError } from '@quorate/peer'
 import { queue } from '@quorate/recipes'
-import { withState } from '../support/overridden-peer.ts'
-import { none, Queues } from '../support/queues.ts'
+import { none, Queues, withActions } from '../support/queues.ts'
 
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => `${i}`)
 const valuesOf = async (q: Queues) => (await q.at(0).list()).map(({ value }) => value)
@@ -53,21 +52,15 @@ describe('concurrent puts', function () {
     it(`one that is aborted in flight learns that it was ${outcome}, and the others go on`, async () => {
       await using q = await Queues.start({ size: 1 })
       const gaveUp = new AbortController()
-      const racing = withState(q.peer(0), (state) => ({
-        transaction: () => {
-          const real = state.transaction()
-          const send = real.commit.bind(real)
-          const commit = async (options: object) => {
-            const isFirst = !gaveUp.signal.aborted
-            gaveUp.abort(new Error('enough'))
-            if (isFirst && outcome === 'not-applied') await q.at(0).put('rival')
-            return await send(options)
-          }
-          return Object.assign(real, { commit })
-        },
-      }))
+      await q.at(0).put('rival', { id: 'used' })
+      const racing = withActions(q.peer(0), (_, send) => {
+        gaveUp.abort(new Error('enough'))
+        return send()
+      })
       const jobs = queue(racing, 'jobs').text
-      const aborted = jobs.put('aborted', { signal: gaveUp.signal }).catch((error) => error)
+      const id = outcome === 'applied' ? 'free' : 'used'
+      const options = { id, ifExists: 'fail', signal: gaveUp.signal } as const
+      const aborted = jobs.put('aborted', options).catch((error) => error)
       await jobs.put('other')
       const error = await aborted
       assert.ok(error instanceof OperationAbandonedError)
@@ -75,7 +68,22 @@ describe('concurrent puts', function () {
         [error.outcome, error.cause, await error.settled],
         ['unknown', gaveUp.signal.reason, outcome],
       )
-      assert.deepEqual(await valuesOf(q), [outcome === 'applied' ? 'aborted' : 'rival', 'other'])
+      assert.deepEqual(await valuesOf(q), ['rival', ...(outcome === 'applied' ? ['aborted'] : []), 'other'])
+    })
+
+    it(`the only one in a write that is aborted in flight learns that it was ${outcome}`, async () => {
+      await using q = await Queues.start()
+      await q.at(0).put('rival', { id: 'used' })
+      const gaveUp = new AbortController()
+      const racing = withActions(q.peer(1), (_, send) => {
+        const sent = send()
+        queueMicrotask(() => gaveUp.abort(new Error('enough')))
+        return sent
+      })
+      const id = outcome === 'applied' ? 'free' : 'used'
+      const options = { id, ifExists: 'fail', signal: gaveUp.signal } as const
+      const error = await queue(racing, 'jobs').text.put('aborted', options).catch((error) => error)
+      assert.deepEqual([error.outcome, await error.settled], ['unknown', outcome])
     })
   }
 

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import type { QueueItemState } from '@quorate/recipes'
 import { queueItems, queueStatus } from '@quorate/recipes/internal'
-import { fails, manual, none, Queues } from '../support/queues.ts'
+import { fails, manual, none, plain, Queues } from '../support/queues.ts'
 
 describe('the status of a queue', function () {
   this.timeout(60_000)
@@ -23,13 +23,13 @@ describe('the status of a queue', function () {
     await jobs.take()
     await q.untilCounts({ active: 2, waiting: 2, delayed: 1, failed: 1 })
     const item = (value: string, state: QueueItemState, attempts: number, more = {}) =>
-      ({ id: value, state, value, attempts, error: undefined, ...more }) as const
+      ({ ...plain, id: value, state, value, attempts, ...more }) as const
     const all = [
       item('active', 'active', 1),
       item('taken', 'active', 1),
       item('waiting', 'waiting', 0),
       item('due', 'waiting', 0, { id: undefined }),
-      item('delayed', 'delayed', 0),
+      item('delayed', 'delayed', 0, { dueAt: (await jobs.get('delayed')).dueAt }),
       item('failed', 'failed', 1, { error: 'boom' }),
     ]
     assert.deepEqual(await jobs.list(), all)
@@ -43,6 +43,8 @@ describe('the status of a queue', function () {
     await assert.rejects(jobs.list({ state: 'running' as never }), /state must be 'waiting'/)
 
     const [active, taken, waiting, , delayed, failed] = queueItems(peer, 'jobs')
+    assert.deepEqual(queueItems(peer, 'jobs', { offset: 4, limit: 1 }), [delayed])
+    assert.equal(all[4].dueAt.getTime(), delayed.dueAt)
     const label = { id: peer.id, name: peer.name }
     assert.deepEqual([active?.holder, taken?.holder, waiting?.holder], [label, label, undefined])
     const times = [active?.startedAt, failed?.failedAt, (delayed?.dueAt ?? 0) - 3_600_000]

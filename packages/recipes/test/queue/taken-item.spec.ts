@@ -4,6 +4,7 @@ import { getEventListeners } from 'node:events'
 import { OperationAbandonedError, type Peer, type QuorateError } from '@quorate/peer'
 import { queue, type TakenItem } from '@quorate/recipes'
 import { type Member, SimulatedCluster } from '../support/cluster.ts'
+import { storedOf } from '../support/queues.ts'
 
 describe('a taken item', () => {
   let cluster: SimulatedCluster
@@ -30,6 +31,8 @@ describe('a taken item', () => {
     item = taken ?? assert.fail()
   })
 
+  const itemCount = () => storedOf(operator, 'work')?.items.size ?? 0
+
   /** Returns the error that the call rejects with, or undefined on success. */
   async function refusalOf(done: Promise<void>): Promise<QuorateError | undefined> {
     let refusal: { readonly error?: QuorateError } | undefined
@@ -45,18 +48,15 @@ describe('a taken item', () => {
     return refusal?.error
   }
 
-  it('aborts its signal when an operator removes its key during an abandoned done', async () => {
+  it('aborts its signal when the queue is cleared during an abandoned done', async () => {
     // The holder still receives changes, but its requests are delayed.
     cluster.isolate(holder, true)
     const controller = new AbortController()
     const given = item.done({ signal: controller.signal }).catch((error: unknown) => error)
     controller.abort()
     const { settled } = (await given) as OperationAbandonedError
-    const folder = '/recipes/queues/work/taken/item-0000000000000001'
-    // The holder may have committed its key before the leader shows it.
-    const path = `${folder}/${peer.state.local.children(folder).names.at(-1)}`
-    void operator.state.delete(path)
-    const isRemoved = () => peer.state.local.get(path) === undefined
+    void queue(operator, 'work').clear()
+    const isRemoved = () => !storedOf(peer, 'work')?.items.size
     await cluster.until('it is removed', isRemoved, 1_000)
     cluster.rejoin(holder)
 
@@ -81,7 +81,7 @@ describe('a taken item', () => {
     cluster.rejoin(holder)
     assert.equal(await outcomeOf(refusal), 'not-applied')
     assert.equal((await refusalOf(item.done()))?.code, 'ERR_QUORATE_ITEM_LOST')
-    assert.deepEqual(operator.state.local.children('/recipes/queues/work/items').names.length, 1)
+    assert.equal(itemCount(), 1)
   })
 
   it('is not reported as lost while the outcome of done is unknown', async () => {
@@ -93,7 +93,7 @@ describe('a taken item', () => {
     assert.ok(refusal instanceof OperationAbandonedError, String(refusal))
     assert.equal(refusal.outcome, 'unknown')
     assert.equal(await refusalOf(item.done()), refusal)
-    assert.deepEqual(operator.state.local.children('/recipes/queues/work/items').names, [])
+    assert.equal(itemCount(), 0)
     cluster.rejoin(holder)
     assert.equal(await outcomeOf(refusal), 'applied')
     assert.equal(await refusalOf(item.done()), undefined)
@@ -105,8 +105,7 @@ describe('a taken item', () => {
     }
     const controller = new AbortController()
     const given = refusalOf(item.done({ signal: controller.signal }))
-    const items = () => operator.state.local.children('/recipes/queues/work/items').names
-    await cluster.until('it is done', () => items().length === 0)
+    await cluster.until('it is done', () => itemCount() === 0)
     controller.abort()
     assert.ok((await given) instanceof OperationAbandonedError)
     void peer.stop()
@@ -116,12 +115,10 @@ describe('a taken item', () => {
   })
 
   it('does not delete a later item after an operator has removed it', async () => {
-    const folder = '/recipes/queues/work'
     const work = queue(operator, 'work', { capacity: 1 })
     let next: TakenItem | undefined
     const replace = async () => {
-      await operator.state.delete(`${folder}/items/item-0000000000000001`)
-      await operator.state.delete(folder)
+      await work.clear()
       await work.put(new Uint8Array([2]))
       next = await work.take()
     }

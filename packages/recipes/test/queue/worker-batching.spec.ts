@@ -1,45 +1,26 @@
 /** How many writes a worker needs, and when it sends its completions. */
 import assert from 'node:assert/strict'
-import type { Peer } from '@quorate/peer'
 import { queue } from '@quorate/recipes'
-import { withState } from '../support/overridden-peer.ts'
-import { manual, none, Queues } from '../support/queues.ts'
-
-/** Returns a peer whose commits go through `commit`. */
-function withCommits(peer: Peer, commit: (send: () => Promise<unknown>) => Promise<unknown>): Peer {
-  return withState(peer, (state) => ({
-    transaction: () => {
-      const real = state.transaction()
-      const send = real.commit.bind(real)
-      return Object.assign(real, { commit: () => commit(send) })
-    },
-  }))
-}
+import { manual, none, Queues, withActions } from '../support/queues.ts'
 
 describe("a worker's completions", function () {
   this.timeout(60_000)
 
-  for (const awaits of [0, 3, 50]) {
-    it(`share a transaction, and a message with the next claim, after ${awaits} awaits`, async () => {
+  for (const [concurrency, awaits] of [[1, 0], [20, 0], [20, 3], [20, 50]]) {
+    it(`share a write with the next claim, at concurrency ${concurrency}, after ${awaits} awaits`, async () => {
       await using q = await Queues.start({ size: 1 })
-      await Promise.all(Array.from({ length: 60 }, (_, i) => q.at(0).put(`${i}`)))
-      const commitsPerMessage: number[] = []
-      let commits = 0
-      const counting = withCommits(q.peer(0), (send) => {
-        // The peer gathers operations until the next microtask.
-        if (commits++ === 0)
-          queueMicrotask(() => {
-            commitsPerMessage.push(commits)
-            commits = 0
-          })
+      await Promise.all(Array.from({ length: 3 * concurrency }, (_, i) => q.at(0).put(`${i}`)))
+      const endings = []
+      const counting = withActions(q.peer(0), (action, send) => {
+        endings.push(action.endings.length / concurrency)
         return send()
       })
       const handler = async () => {
         for (let i = 0; i < awaits; i++) await undefined
       }
-      queue(counting, 'jobs').process(handler, { concurrency: 20 })
+      queue(counting, 'jobs').process(handler, { concurrency })
       await q.untilCounts(none)
-      assert.deepEqual(commitsPerMessage, [1, 2, 2, 1])
+      assert.deepEqual(endings, [0, 1, 1, 1])
     })
   }
 
@@ -47,8 +28,8 @@ describe("a worker's completions", function () {
     await using q = await Queues.start({ size: 1 })
     const answer = Promise.withResolvers<void>()
     let commits = 0
-    const slow = withCommits(q.peer(0), (send) =>
-      ++commits === 2 ? answer.promise.then(send) : send(),
+    const slow = withActions(q.peer(0), ({ claim }, send) =>
+      claim && ++commits === 2 ? answer.promise.then(() => send()) : send(),
     )
     const { calls, handler } = manual()
     queue(slow, 'jobs').text.process(handler, { concurrency: 2 })

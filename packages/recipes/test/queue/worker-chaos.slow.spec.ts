@@ -6,12 +6,12 @@
 import assert from 'node:assert/strict'
 import { OperationAbandonedError, type Peer } from '@quorate/peer'
 import { type QueueJob, queue } from '@quorate/recipes'
-import { overlaid, withoutChecks, withState } from '../support/overridden-peer.ts'
+import { overlaid } from '../support/overridden-peer.ts'
+import { storedOf, withEndlessHolds } from '../support/queues.ts'
 import { withSimulatedJobs } from '../support/simulated-jobs.ts'
 import { type ApplicationRun, FaultInjector } from '../support/troubles.ts'
 import { useWorldTime } from '../support/world-time.ts'
 
-const folder = '/recipes/queues/work'
 const attempts = 3
 
 interface Holder {
@@ -69,11 +69,10 @@ class Work {
     this.#planOutage()
     await troubles.run(20_000, () => this.#observe())
     this.#isOver = true
-    const isSettled = ({ peer: { state } }: { peer: Peer }) =>
-      state.session.isHeld &&
-      ['items', 'delayed'].every(
-        (name) => state.local.children(`${folder}/${name}`, { limit: 0 }).count === 0,
-      )
+    const isSettled = ({ peer }: { peer: Peer }) => {
+      const stored = storedOf(peer, 'work')
+      return peer.state.session.isHeld && stored?.items.size === stored?.failed.size
+    }
     await troubles.cluster.run(2_000, () => this.#observe())
     await troubles.expect('only failed items are left', () => troubles.runs().every(isSettled))
     const { peer } = troubles.runs()[0] ?? assert.fail()
@@ -224,12 +223,10 @@ describe('queue workers in the simulated world', function () {
     assert.deepEqual([...unseen], [])
   })
 
-  it('a claim that is not checked is noticed', async () => {
-    const through = (peer: Peer) =>
-      withState(peer, (state) => withoutChecks(state, `${folder}/taken`))
+  it('a deadline that is ignored is noticed', async () => {
     const found: string[] = []
     for (let seed = 1; seed < 30 && !/held by/.test(found.join()); seed++)
-      found.push(...(await new Work(seed, through).run()))
+      found.push(...(await new Work(seed, withEndlessHolds).run()))
     assert.match(found.join('\n'), /held by/)
   })
 })

@@ -1,10 +1,7 @@
 /** Workers in drains, crashes, pauses and full stores. */
 import assert from 'node:assert/strict'
 import { lock, queue } from '@quorate/recipes'
-import { withState } from '../support/overridden-peer.ts'
-import { fails, manual, none, Queues } from '../support/queues.ts'
-
-const folder = '/recipes/queues/jobs'
+import { fails, manual, none, Queues, withActions } from '../support/queues.ts'
 
 describe('a queue worker in a drain', function () {
   this.timeout(60_000)
@@ -96,7 +93,7 @@ describe('a queue worker under faults', function () {
     )
     const error = 'the worker crashed, stopped or lost its session during attempt 3'
     assert.deepEqual(await q.at(0).failed(), [
-      { id: 'poison', value: 'poison', error, attempts: 3 },
+      { id: 'poison', group: undefined, priority: 0, value: 'poison', error, attempts: 3 },
     ])
   })
 
@@ -120,26 +117,21 @@ describe('a queue worker under faults', function () {
     })
   }
 
-  it('a completion that arrives after the item went to another holder has no effect', async () => {
+  it('a completion that arrives after its item was deleted has no effect', async () => {
     await using q = await Queues.start()
     const gate = Promise.withResolvers<void>()
     let isSlow = false
-    const slow = withState(q.peer(1), (state) => ({
-      transaction: () => {
-        const real = state.transaction()
-        const commit = real.commit.bind(real)
-        return isSlow
-          ? Object.assign(real, { commit: () => gate.promise.then(() => commit()) })
-          : real
-      },
-    }))
+    const slow = withActions(q.peer(1), ({ endings }, send) =>
+      endings.length > 0 ? gate.promise.then(() => send()) : send(),
+    )
     await q.at(0).put('a')
     const worker = queue(slow, 'jobs').process(() => {
       isSlow = true
     })
     await q.cluster.until(() => isSlow)
     const stopped = worker.stop()
-    await deleteHolder(q)
+    await q.at(0).clear()
+    await q.at(0).put('a')
     const item = await q.at(2).take()
     gate.resolve()
     await stopped
@@ -167,17 +159,15 @@ describe('a queue worker under faults', function () {
     )
   })
 
-  it('a lost handler that hangs does not hold up a later item with the same number', async () => {
+  it('a lost handler that hangs does not hold up later items', async () => {
     await using q = await Queues.start()
     const { calls, handler } = manual()
     await Promise.all([q.at(0).put('a'), q.at(0).put('b')])
     const worker = q.at(1).process(handler, { concurrency: 3 })
-    const key = `${folder}/items/item-0000000000000002`
     await q.cluster.until(() => calls[1])
     await q.cluster.expireSession(q.peer(1))
     for (const _ of calls) await (await q.at(0).take()).done()
     await q.at(0).put('c')
-    assert.equal(q.peer(0).state.text.local.get(key)?.value, 'c')
     ;(await q.cluster.until(() => calls[2])).resolve()
     calls[0]?.resolve()
     await q.untilCounts(none)
@@ -191,26 +181,23 @@ describe('a queue worker under faults', function () {
     await q.cluster.until(() => isStopped)
   })
 
-  it('tells a handler when an operator deletes its key', async () => {
+  it('lets another worker have a refunded item whose old handler hangs', async () => {
     await using q = await Queues.start()
     const { calls, handler } = manual()
     await q.at(0).put('a')
-    q.at(1).process(handler)
+    q.at(1).process(handler, { concurrency: 2 })
     const { signal } = (await q.cluster.until(() => calls[0])).job
-    await deleteHolder(q)
+    q.cluster.partition(q.peer(1))
     await q.cluster.until(() => signal.aborted)
-    assert.equal(signal.reason.code, 'ERR_QUORATE_FORCE_RELEASED')
-  })
-
-  it('does not complete another item that a restored backup put in its place', async () => {
-    await using q = await Queues.start()
-    const { calls, handler } = manual()
-    await q.at(0).put('a')
-    q.at(1).process(handler)
-    const first = await q.cluster.until(() => calls[0])
-    await q.peer(0).state.text.set(`${folder}/items/item-0000000000000001`, 'restored')
-    first.resolve()
-    assert.equal((await q.cluster.until(() => calls[1])).job.value, 'restored')
+    await q.cluster.advance(5_000)
+    q.cluster.heal()
+    await q.at(0).put('b')
+    ;(await q.cluster.until(() => calls[1])).resolve()
+    await q.cluster.advance(10_000)
+    assert.equal(calls.length, 2)
+    q.at(2).process(handler)
+    await q.cluster.until(() => calls[2])
+    assert.deepEqual(calls.map(({ job }) => job.value + job.attempt), ['a1', 'b1', 'a1'])
   })
 
   it('stops without a quorum, and its peer still counts', async () => {
@@ -229,16 +216,10 @@ describe('a queue worker under faults', function () {
     assert.deepEqual(await q.at(1).counts(), { ...none, active: 1 })
   })
 
-  it('a claim that commits only in the next session frees its item, and uses no attempt', async () => {
+  it('a claim that commits only in the next session uses one attempt', async () => {
     await using q = await Queues.start()
     const gate = Promise.withResolvers<void>()
-    const late = withState(q.peer(1), (state) => ({
-      transaction: () => {
-        const real = state.transaction()
-        const commit = real.commit.bind(real)
-        return Object.assign(real, { commit: () => gate.promise.then(() => commit()) })
-      },
-    }))
+    const late = withActions(q.peer(1), (_, send) => gate.promise.then(() => send()))
     await q.at(1).put('a')
     const { calls, handler } = manual()
     queue(late, 'jobs').text.process(handler, { attempts: 1 })
@@ -266,7 +247,7 @@ describe('a queue worker under faults', function () {
     it(`empties a full store of items with a delay of ${delayMs} ms`, async () => {
       await using q = await Queues.start({ size: 1, limits: { storeBytes: 64 * 1_024 } })
       const puts = await Promise.allSettled(
-        Array.from({ length: 200 }, (_, i) => q.at(0).put(`${i}`, { delayMs })),
+        Array.from({ length: 400 }, (_, i) => q.at(0).put(`${i}`, { delayMs })),
       )
       const put = [...puts.keys()].filter((i) => puts[i]?.status === 'fulfilled').map(String)
       const fill = async () => {
@@ -276,7 +257,7 @@ describe('a queue worker under faults', function () {
       const seen: string[] = []
       q.at(0).process(({ value }) => seen.push(value), { concurrency: 10 })
       await q.untilCounts(none)
-      assert.ok(put.length > 20 && put.length < 200, `${put.length} items`)
+      assert.ok(put.length > 20 && put.length < 400, `${put.length} items`)
       assert.deepEqual(seen, put)
     })
   }
@@ -337,13 +318,7 @@ describe('a queue worker under faults', function () {
     await using q = await Queues.start({ size: 1, limits: { transactionSteps: 8 } })
     const put = (i: number) => q.at(0).put('a', { id: `${i}`, delayMs: i % 2 })
     await Promise.all(Array.from({ length: 30 }, (_, i) => put(i)))
-    q.at(0).process(({ id }) => id === '7' && fails(), { concurrency: 20, backoffMs: 0 })
+    q.at(0).process(({ id }) => id === '7' && fails(), { concurrency: 20, backoffMs: 0, attempts: 3 })
     await q.untilCounts({ failed: 1 })
   })
 })
-
-async function deleteHolder(q: Queues): Promise<void> {
-  const takings = `${folder}/taken/item-0000000000000001`
-  const { state } = q.peer(0)
-  await state.delete(`${takings}/${(await state.children(takings)).names.at(-1)}`)
-}

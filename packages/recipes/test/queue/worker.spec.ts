@@ -2,15 +2,14 @@
 import assert from 'node:assert/strict'
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { type JobEvent, queue } from '@quorate/recipes'
-import { withState } from '../support/overridden-peer.ts'
-import { fails, manual, none, Queues } from '../support/queues.ts'
+import { fails, manual, none, Queues, storedOf, withActions } from '../support/queues.ts'
 
 const numbers = (count: number) => Array.from({ length: count }, (_, i) => `${i}`)
 
 describe('a queue worker', function () {
   this.timeout(60_000)
 
-  it('handles bytes, text and JSON in order, and leaves no key but the queue’s own', async () => {
+  it('handles bytes, text and JSON in order, and leaves nothing behind', async () => {
     await using q = await Queues.start()
     const seen: unknown[] = []
     const jobs = queue(q.peer(1), 'jobs')
@@ -24,9 +23,7 @@ describe('a queue worker', function () {
       seen,
       values.map((value) => [value, 1]),
     )
-    await q.cluster.until(
-      () => q.peer(0).state.local.children('/recipes/queues/jobs').names.length === 0,
-    )
+    await q.cluster.until(() => storedOf(q.peer(0)) === undefined)
   })
 
   it('runs no more items at once than its concurrency, and claims none ahead', async () => {
@@ -41,32 +38,6 @@ describe('a queue worker', function () {
       calls.map(({ job }) => job.value),
       numbers(101),
     )
-  })
-
-  it('sends a completion together with the next claim', async () => {
-    await using q = await Queues.start({ size: 1 })
-    for (const value of numbers(3)) await q.at(0).put(value)
-    const commitsPerMicrotask: number[] = []
-    let commits = 0
-    const counting = withState(q.peer(0), (state) => ({
-      transaction: () => {
-        const real = state.transaction()
-        const send = real.commit.bind(real)
-        const commit = () => {
-          // The peer gathers the operations until the same microtask.
-          if (commits++ === 0)
-            queueMicrotask(() => {
-              commitsPerMicrotask.push(commits)
-              commits = 0
-            })
-          return send()
-        }
-        return Object.assign(real, { commit })
-      },
-    }))
-    queue(counting, 'jobs').process(() => {})
-    await q.untilCounts(none)
-    assert.deepEqual(commitsPerMicrotask, [1, 2, 2, 1])
   })
 
   it('tries a failing item again after growing delays, while other items go on', async () => {
@@ -90,7 +61,7 @@ describe('a queue worker', function () {
     const [first = 0, , second = 0, third = 0] = starts.map(({ at }) => at)
     assert.ok(second - first >= 10_000 && third - second >= 20_000, `${[first, second, third]}`)
     assert.deepEqual(await q.at(2).failed(), [
-      { id: 'bad', value: 'bad', error: 'boom 3', attempts: 3 },
+      { id: 'bad', group: undefined, priority: 0, value: 'bad', error: 'boom 3', attempts: 3 },
     ])
     assert.deepEqual(
       q.warnings.filter((text) => text.startsWith('queue')),
@@ -191,8 +162,7 @@ describe('a queue worker', function () {
       }
       q.at(i).process(count, { concurrency: 50 })
     }
-    const areIdle = () =>
-      q.peer(0).state.local.children('/recipes/queues/jobs/workers').names.length === 3
+    const areIdle = () => storedOf(q.peer(0))?.consumers.size === 3
     for (let i = 0; i < 9; i++) {
       await q.cluster.until(areIdle)
       await q.at(0).put('single')
@@ -205,13 +175,56 @@ describe('a queue worker', function () {
     assert.ok(Math.min(...shares) >= 3 + 5, `${shares}`)
   })
 
-  it('skips a worker that does not use its turn', async () => {
+  it('skips a worker that does not use its turn, and then no longer waits for it', async () => {
     await using q = await Queues.start()
-    const stalled = '/recipes/queues/jobs/workers/worker-'
-    await q.peer(0).state.create(stalled, new Uint8Array(), { ephemeral: true, sequential: true })
-    q.at(1).process(() => {})
-    await q.at(0).put('a')
-    await q.untilCounts(none)
+    const stalled = withActions(q.peer(0), (action, send) =>
+      action.claim ? new Promise(() => {}) : send(),
+    )
+    queue(stalled, 'jobs').process(fails)
+    await q.cluster.until(() => storedOf(q.peer(1))?.consumers.size === 1)
+    const starts = []
+    q.at(1).process(() => starts.push(q.cluster.dateNow()))
+    await q.cluster.until(() => storedOf(q.peer(1))?.consumers.size === 2)
+    const waits = []
+    for (const i of [0, 1]) {
+      const from = q.cluster.dateNow()
+      await q.at(2).put('a')
+      waits.push((await q.cluster.until(() => starts[i])) - from)
+    }
+    assert.ok(waits[0] >= 250 && waits[1] < 250, `${waits}`)
+  })
+
+  for (const workers of [3, 30]) {
+    it(`costs three writes for one item, beside ${workers} idle workers`, async () => {
+      await using q = await Queues.start()
+      for (let i = 0; i < workers; i++) q.at(i % 3).process(() => {})
+      await q.cluster.until(() => storedOf(q.peer(0))?.consumers.size === workers)
+      const { state } = q.peer(0)
+      const before = state.cursor.revision
+      for (const delayMs of [0, 1_000]) {
+        await q.at(0).put('a', { delayMs })
+        await q.untilCounts(none)
+      }
+      await q.cluster.advance(120_000)
+      assert.equal(state.cursor.revision - before, 6)
+    })
+  }
+
+  it('outlasts an outage of ten minutes by default, and shows the error and the next attempt', async () => {
+    await using q = await Queues.start({ size: 1 })
+    const endsAt = q.cluster.dateNow() + 600_000
+    const done = []
+    await Promise.all(numbers(10).map((value) => q.at(0).put(value)))
+    q.at(0).process(({ value, id }) => (q.cluster.dateNow() < endsAt ? fails() : done.push(id ?? value)))
+    await q.cluster.advance(300_000)
+    const [item] = await q.at(0).list()
+    assert.deepEqual([item.state, item.error, item.attempts], ['delayed', 'boom', 9])
+    const waitMs = item.dueAt.getTime() - q.cluster.dateNow()
+    assert.ok(waitMs > 200_000 && waitMs < 256_000, `${waitMs} ms`)
+    assert.deepEqual(await q.at(0).get(item.id), item)
+    await q.cluster.advance(800_000)
+    assert.deepEqual([done.sort(), await q.at(0).counts()], [numbers(10), none])
+    assert.match(q.warnings[0], /attempt 1 of 20/)
   })
 
   it('shares a queue with callers of take', async () => {
@@ -236,6 +249,12 @@ describe('a queue worker', function () {
       { backoffMs: -1 },
       { timeoutMs: 2 ** 31 },
       { retries: 1 },
+      { group: 'a' },
+      { group: null },
+      { group: { concurrency: 0 } },
+      { group: { rate: 5 } },
+      { group: { rate: { count: 5 } } },
+      { group: { rate: { count: 0, perMs: 1 } } },
       null,
     ]
     for (const options of bad)
@@ -248,6 +267,13 @@ describe('a queue worker', function () {
       { id: 5 },
       { id: 'x'.repeat(201) },
       { delay: 1 },
+      { group: '' },
+      { group: 5 },
+      { group: 'x'.repeat(201) },
+      { priority: 101 },
+      { priority: 0.5 },
+      { transaction: {} },
+      { transaction: null },
     ])
       await assert.rejects(q.at(0).put('a', options as never), isOption)
     await assert.rejects(q.at(0).retry(undefined as never), isOption)

@@ -2,6 +2,7 @@
 import { setImmediate } from 'node:timers/promises'
 import type { Peer } from '@quorate/peer'
 import { type QueueCounts, type QueueJob, queue } from '@quorate/recipes'
+import { overlaid, withState } from './overridden-peer.ts'
 import { createTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts'
 
 export const none: QueueCounts = { waiting: 0, delayed: 0, active: 0, failed: 0 }
@@ -72,4 +73,28 @@ export function manual(): { calls: Call[]; handler: (job: QueueJob<string>) => P
 
 export function fails(): never {
   throw new Error('boom')
+}
+
+/** The fields of a listed item that was put without options, and has not failed. */
+export const plain = { group: undefined, priority: 0, error: undefined, dueAt: undefined }
+
+/** The replica's record of a queue. */
+export function storedOf(peer: Peer, name = 'jobs') {
+  return peer.jobs.queues.get(`/recipes/queues/${name}`)
+}
+
+/** Returns a peer whose queue actions go through `submit(action, send)`. `send` takes a changed action. */
+export function withActions(peer: Peer, submit): Peer {
+  const { queues } = peer.jobs
+  const intercepted = (path, action, options) =>
+    submit(action, (changed = action) => queues.submit(path, changed, options))
+  return overlaid(peer, {
+    jobs: overlaid(peer.jobs, { queues: { ...queues, submit: intercepted } }),
+  })
+}
+
+/** A sabotage: the peer ignores its session's deadline. */
+export function withEndlessHolds(peer: Peer): Peer {
+  const endless = { id: 'one for ever', isHeld: true, signal: new AbortController().signal }
+  return withState(peer, ({ session }) => ({ session: overlaid(session, endless) }))
 }

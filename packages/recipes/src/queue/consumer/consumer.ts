@@ -10,7 +10,6 @@ import {
   type Ending,
   type Item,
   keyOfConsumer,
-  maxConsumers,
   maxQueueBatch,
   type Queue,
   type QueuePort,
@@ -307,6 +306,7 @@ export class QueueConsumer {
 
   #send(reports: Report[], action: WorkAction): void {
     const { claim, listing, occurrences, startedThrough } = action
+    const key = this.#key
     this.#inFlight++
     this.#claiming += claim?.count ?? 0
     if (claim?.admits.length) this.#isAdmitting = true
@@ -316,8 +316,9 @@ export class QueueConsumer {
         resolve(result.codes[occurrences.length + i] === 'done')
       this.#upkeep.onApplied()
       if (claim !== undefined) this.#arrived.push({ claim, result })
-      if (listing?.concurrency && this.#port.session() !== undefined && this.#isCrowded())
-        this.#pauseAfter(new Error(`${this.#address.path} has too many consumers; stop some`))
+      const isCurrent = this.#inFlight === 1 && key === this.#key
+      if (listing?.concurrency && isCurrent && !this.#isListed())
+        this.#pauseAfter(new Error('the queues have too many workers; stop some'))
     }
     const onFailed = (error: unknown) => {
       if (claim !== undefined) this.#endClaim(claim)
@@ -331,11 +332,6 @@ export class QueueConsumer {
         this.#inFlight--
         this.#waiter.wake()
       })
-  }
-
-  #isCrowded(): boolean {
-    const listed = this.#port.get(this.#address.path)?.consumers.size ?? 0
-    return listed >= maxConsumers && !this.#isListed()
   }
 
   #endClaim({ count, admits }: Claim): void {
