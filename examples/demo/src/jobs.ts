@@ -21,7 +21,7 @@ export function startJobs(peer: Peer): void {
       await work(600, signal)
       if (value.to.endsWith('.invalid')) throw new Error(`550 no such mailbox: ${value.to}`)
     },
-    { concurrency: 2, attempts: 3, backoffMs: 500, keepFailed: { count: 100 } },
+    { concurrency: 2, backoffMs: ({ attempt }) => attempt < 3 && 500, keepFailed: { count: 100 } },
   )
   thumbnails.process(({ signal }) => work(2_000, signal), { keepFailed: { count: 100 } })
 

@@ -19,7 +19,7 @@ mails.process(
     await sleep(200, undefined, { signal }) // stands for your mail server
     console.log(`confirmed order ${value}`)
   },
-  { attempts: 20, maxCrashes: 3, timeoutMs: 30_000, keepFailed: { ms: 7 * 86_400_000 } },
+  { timeoutMs: 30_000, keepFailed: { ms: 7 * 86_400_000 } },
 )
 
 function takeOrder(customer = 'guest') {

@@ -84,7 +84,7 @@ describe('recipes as people write them', function () {
     const item = await jobs.json.take()
     assert.throws(() => item.value, {
       code: 'ERR_QUORATE_VALUE',
-      message: /mixed\/items\/item-0+1 is not JSON/,
+      message: /queues\/mixed is not JSON/,
     })
     assert.deepEqual(item.bytes, bytes('{'))
     await item.done()

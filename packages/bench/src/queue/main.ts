@@ -1,7 +1,7 @@
 /**
- * `npm run bench -- queue`: queue workers beside BullMQ on Redis with `appendfsync always`. It takes
- * about three minutes; `--quick` leaves out the rows with 100,000 items. Without Redis,
- * it measures only Quorate. `--puts` measures only the rates of puts, in about 15 s.
+ * `npm run bench -- queue`: queue workers beside BullMQ on Redis with `appendfsync always` and beside the
+ * latest release, the cost of puts and of groups, and how many items fit the store. Without Redis, it
+ * leaves out BullMQ. `--only` names some of the parts, such as `--only rates,groups`.
  */
 import { createRequire } from 'node:module'
 import { loadavg } from 'node:os'
@@ -10,7 +10,7 @@ import { machine } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
 import { redisVersion } from '../harness/redis.ts'
 import type { PutKind } from './protocol.ts'
-import { bullmq, type Process, quorate, type Start } from './systems.ts'
+import { bullmq, type Process, quorate, released, releasedVersion, type Start } from './systems.ts'
 
 interface Load {
   readonly title: string
@@ -18,9 +18,11 @@ interface Load {
   readonly concurrency: number
   readonly waiting: number
   readonly delayed: number
+  /** The waiting items are spread over this many groups. */
+  readonly groups?: number
 }
 
-const usual = { workers: 1, concurrency: 50, waiting: 20_000, delayed: 0 }
+const usual = { workers: 1, concurrency: 50, waiting: 60_000, delayed: 0 }
 /** The rows share one queue, so each has at least the backlog of the row before. */
 const loads: readonly Load[] = [
   { ...usual, title: 'concurrency 1', concurrency: 1 },
@@ -38,9 +40,9 @@ const putKinds: Record<PutKind, string> = {
 /** The puts of all three processes stay below the highest capacity. */
 const putLoad = { callers: 50, count: 1_500 }
 
-const runMs = 1_500
+const runMs = 1_000
 /** V8 optimises the path of a single job only after about this many. */
-const warmUpJobs = 2_500
+const warmUpJobs = 1_500
 const repetitions = 3
 const hourMs = 3_600_000
 
@@ -63,12 +65,12 @@ class Group {
   }
 
   /** Jobs a second. A single worker of Quorate runs on a follower, which is the slower place. */
-  async rate({ workers, concurrency, waiting, delayed }: Omit<Load, 'title'>): Promise<number> {
+  async rate({ workers, concurrency, waiting, delayed, groups }: Omit<Load, 'title'>): Promise<number> {
     const roles = await Promise.all(this.#processes.map((one) => one.ask({ type: 'role' }, 'role')))
     const followers = this.#processes.filter((_, i) => !roles[i]?.isLeader)
     const producer = followers[1] as Process
     const fill = (count: number, delayMs: number) =>
-      producer.ask({ type: 'fill', queue: 'jobs', count, delayMs }, 'filled')
+      producer.ask({ type: 'fill', queue: 'jobs', count, delayMs, groups }, 'filled')
     await fill(delayed - this.#delayed, hourMs)
     await fill(waiting - this.#waiting, 0)
     const working = workers === 1 ? followers.slice(0, 1) : this.#processes
@@ -85,6 +87,19 @@ class Group {
     const request = { type: 'produce', queue, kind, ...putLoad } as const
     const results = await Promise.all(this.#processes.map((one) => one.ask(request, 'produced')))
     return (1_000 * putLoad.count * results.length) / Math.max(...results.map(({ ms }) => ms))
+  }
+
+  /** Milliseconds a put, for three callers that are all in one process, or each in its own. */
+  async msPerPut(queue: string, peers: 1 | 3, at: number): Promise<number> {
+    const count = 300 / peers
+    const request = { type: 'produce', queue, kind: 'plain', callers: 3 / peers, count } as const
+    const producers = peers === 1 ? this.#processes.slice(at, at + 1) : this.#processes
+    const results = await Promise.all(producers.map((one) => one.ask(request, 'produced')))
+    return Math.max(...results.map(({ ms }) => ms)) / 300
+  }
+
+  get first(): Process {
+    return this.#processes[0] as Process
   }
 
   /** The time from a SIGKILL of the worker that runs a job until another worker starts that job. */
@@ -118,7 +133,7 @@ async function rates(
 ): Promise<string[][]> {
   const groups: Group[] = []
   for (const system of systems) groups.push(await Group.start(await system()))
-  for (const group of groups) for (const workers of [3, 1]) await group.rate({ ...usual, workers })
+  for (const group of groups) await group.rate({ ...(rows[0] as Load), concurrency: 50, workers: 3 })
   const table: string[][] = []
   for (const load of rows) {
     for (const group of groups)
@@ -143,50 +158,89 @@ async function putTable(): Promise<string> {
   await group.putRate('warm-up', 'signal')
   for (let i = 0; i < repetitions; i++)
     for (const [at, kind] of kinds.entries()) samples[at]?.push(await group.putRate(kind + i, kind))
+  const costs = { 1: [] as number[], 3: [] as number[] }
+  // Each process has a turn as the only producer, because the leader's puts are faster.
+  for (let i = 0; i < 3 * repetitions; i++)
+    for (const peers of [1, 3] as const) costs[peers].push(await group.msPerPut('cost', peers, i % 3))
+  const [one, three] = [median(costs[1]), median(costs[3])]
   await group.kill()
   const medians = samples.map(median)
   const rows = kinds.map((kind, at) => {
     const [rate = 0, plain = 0] = [medians[at], medians[0]]
     return [`Puts a second, ${putKinds[kind]}`, shown(rate), (rate / plain).toFixed(2)]
   })
-  return markdown(
-    [`3 processes, ${putLoad.callers} callers each`, 'Quorate', 'Ratio to plain'],
-    rows,
-  )
+  const cost = [['µs a put', shown(1_000 * three), shown(1_000 * one), (three / one).toFixed(2)]]
+  return [
+    markdown([`3 processes, ${putLoad.callers} callers each`, 'Quorate', 'Ratio to plain'], rows),
+    markdown(['3 callers', 'On three peers', 'On one', 'Ratio'], cost),
+  ].join('\n\n')
 }
 
-const flags = parseArgs({
-  options: { quick: { type: 'boolean' }, puts: { type: 'boolean' } },
-}).values
-const isQuick = flags.quick === true
-const loadBefore = loadavg()[0]?.toFixed(1)
-const puts = await putTable()
-if (flags.puts) {
-  console.log(`${machine}; load average ${loadBefore} at the start\n\n${puts}`)
-  process.exit(0)
+/** Alternates between a cluster without groups, and one with 10,000, of which 9,000 are blocked. */
+async function groupTable(): Promise<string> {
+  const [plain, grouped] = [await Group.start(await quorate()), await Group.start(await quorate())]
+  await grouped.first.ask({ type: 'block', queue: 'jobs', groups: 9_000 }, 'filled')
+  const samples: [number[], number[]] = [[], []]
+  for (let i = 0; i <= repetitions; i++) {
+    samples[0].push(1e6 / (await grouped.rate({ ...usual, groups: 1_000 })))
+    samples[1].push(1e6 / (await plain.rate(usual)))
+  }
+  await Promise.all([plain.kill(), grouped.kill()])
+  // The first run warms up.
+  const [withGroups = 0, without = 0] = samples.map((all) => median(all.slice(1)))
+  const row = ['µs a job', shown(withGroups), shown(without), (withGroups / without).toFixed(2)]
+  return markdown(['Concurrency 50', '10,000 groups, 9,000 blocked', 'No groups', 'Ratio'], [row])
 }
+
+async function killTable(): Promise<string> {
+  // BullMQ needs up to a minute.
+  const theirMs = redis === undefined ? undefined : await afterKill(bullmq)
+  const table: string[][] = []
+  for (const killsLeader of [false, true]) {
+    const samples: number[] = []
+    for (let i = 0; i < repetitions; i++) samples.push(await afterKill(quorate, killsLeader))
+    const ours = median(samples)
+    const compared = theirMs === undefined ? ['', ''] : [shown(theirMs), shown(theirMs / ours)]
+    const title = `ms until a killed worker's job runs again${killsLeader ? ', if it was the leader' : ''}`
+    table.push([title, shown(ours), ...compared])
+  }
+  return markdown(heading, table)
+}
+
+async function sizeLine(): Promise<string> {
+  const group = await Group.start(await quorate())
+  const { count } = await group.first.ask({ type: 'overfill', queue: 'jobs' }, 'overfilled')
+  await group.kill()
+  return `The default store holds ${shown(count)} waiting items of 500 bytes with a UUID.`
+}
+
 const redis = redisVersion()
-if (redis === undefined)
-  console.error("BullMQ is left out: redis-server does not run (Debian's package redis-server)")
 const systems = redis === undefined ? [quorate] : [quorate, bullmq]
-
-// BullMQ needs up to a minute and is idle meanwhile, so the other rows run beside it.
-const theirKill = redis === undefined ? undefined : afterKill(bullmq)
-// Both backlogs together would exceed the store's default limit.
-const table = await rates(systems, isQuick ? loads : [...loads, manyDelayed])
-if (!isQuick) table.push(...(await rates(systems, [manyWaiting])))
-const theirMs = await theirKill
-for (const killsLeader of [false, true]) {
-  const samples: number[] = []
-  for (let i = 0; i < repetitions; i++) samples.push(await afterKill(quorate, killsLeader))
-  const ours = median(samples)
-  const compared = theirMs === undefined ? ['', ''] : [shown(theirMs), shown(theirMs / ours)]
-  const title = `ms until a killed worker's job runs again${killsLeader ? ', if it was the leader' : ''}`
-  table.push([title, shown(ours), ...compared])
+const heading = ['', 'Quorate', 'BullMQ', 'Times better']
+const single = { ...(loads[0] as Load), waiting: 10_000 }
+const parts: Record<string, () => Promise<string>> = {
+  rates: async () => markdown(heading, await rates(systems, loads)),
+  release: async () =>
+    markdown(heading.with(2, releasedVersion), await rates([quorate, released], [single])),
+  puts: putTable,
+  groups: groupTable,
+  size: sizeLine,
+  kill: killTable,
+  backlog: async () => markdown(heading, await rates(systems, [manyWaiting, manyDelayed])),
 }
 
+const { quick, only } = parseArgs({
+  options: { quick: { type: 'boolean' }, only: { type: 'string' } },
+}).values
+const names = only?.split(',') ?? Object.keys(parts).slice(0, quick ? -2 : undefined)
+if (!names.every((name) => Object.hasOwn(parts, name)))
+  throw new Error(`--only takes some of ${Object.keys(parts).join()}, got ${only}`)
 const { version } = createRequire(import.meta.url)('bullmq/package.json') as { version: string }
-console.log(`${machine}; load average ${loadBefore} at the start`)
-if (redis !== undefined) console.log(`BullMQ ${version}, Redis ${redis} with appendfsync always`)
-console.log(`\n${markdown(['', 'Quorate', 'BullMQ', 'Times better'], table)}\n\n${puts}`)
+console.log(`${machine}; load average ${loadavg()[0]?.toFixed(1)} at the start`)
+console.log(
+  redis === undefined
+    ? "BullMQ is left out: redis-server does not run (Debian's package redis-server)"
+    : `BullMQ ${version}, Redis ${redis} with appendfsync always`,
+)
+for (const name of names) console.log(`\n${await parts[name]?.()}`)
 process.exit(0)

@@ -7,7 +7,9 @@ import { report } from '@quorate/test-support/processes/parent'
 export type PutKind = 'plain' | 'signal' | 'capacity'
 
 export type Request =
-  | { type: 'fill'; queue: string; count: number; delayMs: number }
+  | { type: 'fill'; queue: string; count: number; delayMs: number; groups?: number }
+  | { type: 'block'; queue: string; groups: number }
+  | { type: 'overfill'; queue: string }
   | { type: 'work'; queue: string; concurrency: number; forMs: number }
   | { type: 'produce'; queue: string; kind: PutKind; callers: number; count: number }
   | { type: 'hold'; queue: string }
@@ -16,6 +18,7 @@ export type Request =
 export type Message =
   | { type: 'ready' }
   | { type: 'filled' }
+  | { type: 'overfilled'; count: number }
   /** `ms` runs from the worker's start to the start of its last job. */
   | { type: 'worked'; count: number; ms: number }
   | { type: 'produced'; ms: number }
@@ -24,8 +27,12 @@ export type Message =
   | { type: 'role'; isLeader: boolean }
 
 export interface Driver {
-  /** Adds this many jobs at once. */
-  readonly put: (queue: string, count: number, delayMs: number) => Promise<unknown>
+  /** Adds this many jobs at once. Only Quorate has `groups`, over which it spreads them evenly. */
+  readonly put: (queue: string, count: number, delayMs: number, groups?: number) => Promise<unknown>
+  /** Adds groups whose first item is in a long backoff, with another one behind it. Only Quorate has it. */
+  readonly block?: (queue: string, groups: number) => Promise<unknown>
+  /** Adds items of 500 bytes with a UUID until the store is full, and counts them. Only Quorate has it. */
+  readonly overfill?: (queue: string) => Promise<number>
   /** Adds one job, as a request handler would. Only Quorate has it. */
   readonly putOne?: (queue: string, kind: PutKind) => Promise<unknown>
   /** Starts a worker, and returns the function that stops it. */
@@ -50,8 +57,13 @@ async function answer(driver: Driver, request: Request): Promise<Message> {
   switch (request.type) {
     case 'fill':
       for (let left = request.count; left > 0; left -= jobsPerPut)
-        await driver.put(request.queue, Math.min(left, jobsPerPut), request.delayMs)
+        await driver.put(request.queue, Math.min(left, jobsPerPut), request.delayMs, request.groups)
       return { type: 'filled' }
+    case 'block':
+      await driver.block?.(request.queue, request.groups)
+      return { type: 'filled' }
+    case 'overfill':
+      return { type: 'overfilled', count: (await driver.overfill?.(request.queue)) ?? 0 }
     case 'work': {
       let [count, last] = [0, 0]
       const stop = await driver.work(request.queue, request.concurrency, async () => {

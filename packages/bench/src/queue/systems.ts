@@ -2,7 +2,8 @@
 import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { installedProgram } from '@quorate/tools/built-program'
+import { installedProgram, releasedProgram } from '@quorate/tools/built-program'
+import { commits } from '@quorate/tools/releases/history'
 import type { PeerOptions } from 'quorate'
 import { freePorts } from '../compare/systems/system.ts'
 import { Forked, scratchDirectory } from '../harness/child.ts'
@@ -20,6 +21,7 @@ const limitMs = 120_000
 const scratch = scratchDirectory()
 const newDirectory = () => mkdtempSync(join(scratch, 'data-'))
 
+const source = new URL('quorate-process.ts', import.meta.url)
 let installed: Promise<string> | undefined
 
 async function ready(program: string, argument: string): Promise<Process> {
@@ -30,8 +32,18 @@ async function ready(program: string, argument: string): Promise<Process> {
 
 /** Three voters with disks, as the installed package. */
 export async function quorate(): Promise<Start> {
-  installed ??= installedProgram(new URL('quorate-process.ts', import.meta.url))
-  const program = await installed
+  installed ??= installedProgram(source)
+  return await voters(await installed)
+}
+
+export const [[releasedVersion, releasedCommit]] = Object.entries(commits)
+
+/** The same, as the latest release shipped. */
+export async function released(): Promise<Start> {
+  return await voters(await releasedProgram(source, releasedCommit))
+}
+
+async function voters(program: string): Promise<Start> {
   const directory = newDirectory()
   const ports = await freePorts(host, 3)
   return (index) => {

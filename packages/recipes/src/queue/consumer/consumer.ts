@@ -214,8 +214,9 @@ export class QueueConsumer {
 
   #blockUntil(pending: Promise<unknown>): void {
     const { state, jobs } = this.#address.peer
-    const pause = async () => {
-      if (state.session.status !== 'closed') await pauseOn(jobs.time, capacityRetryMs)
+    const pause = async (error: unknown) => {
+      const isOver = state.session.status === 'closed' || error === this.#owner.closing.reason
+      if (!isOver) await pauseOn(jobs.time, capacityRetryMs)
     }
     this.#isBlocked = true
     void pending.catch(pause).then(() => {

@@ -45,12 +45,10 @@ export class Upkeep {
   /** Whether a delayed item or a schedule is due. If not, `wake` is called in time. */
   isDue(queue: Queue | undefined, nowMs: number | undefined): boolean {
     const dueAt = dueAtOf(queue)
-    if (dueAt === undefined || nowMs === undefined || dueAt <= nowMs) {
-      this.#due.clear()
-      return dueAt !== undefined && nowMs !== undefined
-    }
     // The clock may have been corrected since the alarm was set.
     this.#due.clear()
+    if (dueAt === undefined || nowMs === undefined) return false
+    if (dueAt <= nowMs) return true
     this.#due.set(dueAt, Math.min(dueAt - nowMs, maxSleepMs))
     return false
   }
@@ -62,9 +60,11 @@ export class Upkeep {
       this.#window.clear()
       return false
     }
-    const leftMs = wakeAt - portOf(this.#peer).logTime()
-    if (leftMs <= 0 || this.#window.hasRung(wakeAt)) return true
-    this.#window.set(wakeAt, Math.min(leftMs, maxWindowSleepMs))
+    const logTime = portOf(this.#peer).logTime()
+    // All consumers choose the same time, so the entry of one serves the others.
+    const at = Math.min(wakeAt, logTime - (logTime % maxWindowSleepMs) + maxWindowSleepMs)
+    if (at <= logTime || this.#window.hasRung(at)) return true
+    this.#window.set(at, at - logTime)
     return false
   }
 
