@@ -45,12 +45,12 @@ for (const [name, start] of Object.entries(guides)) {
         assert.equal(Math.round(spans[attempts - 1] / unitMs[unit]), Number(span), text)
     })
 
-    it('last for hours in the sample, end within the shortest day, and limit the crashes', async () => {
-      const attempts = option('attempts')
+    it('last for hours in the sample, end within the shortest day, and need no options for that', async () => {
+      const attempts = option('attempts') || undefined
       const spans = await spansOf(start, { attempts, backoffMs: option('backoffMs') || undefined })
       assert.ok(spans.at(-1) > 2 * unitMs.h)
-      assert.ok(spans[attempts - 1] + attempts * option('timeoutMs') < 23 * unitMs.h)
-      assert.ok(option('maxCrashes') > 1 && option('maxCrashes') < attempts)
+      assert.ok(spans[19] + 20 * option('timeoutMs') < 23 * unitMs.h)
+      assert.doesNotMatch(sample, /attempts|maxCrashes/)
       assert.doesNotMatch(sample, /keepFailed:.*count/)
     })
   })

@@ -119,7 +119,7 @@ describe('the groups of a queue', function () {
     it(`start no more items than their rate in any window, ${empties ? 'if they empty in between' : 'while others go on'}`, async () => {
       await using q = await Queues.start()
       const starts = { a: [], b: [] }
-      const group = { concurrency: 5, rate: { count: 3, perMs: 1_000 } }
+      const group = { concurrency: 5, rate: { count: 3, perMs: 45_000 } }
       const handler = (job) => starts[job.group].push(q.cluster.dateNow())
       for (const i of [0, 1, 2]) q.at(i).process(handler, { concurrency: 2, group })
       for (let i = 0; i < 12; i++) {
@@ -129,9 +129,9 @@ describe('the groups of a queue', function () {
       await put(q, 'b1')
       await q.cluster.until(() => starts.b[0])
       if (!empties) assert.deepEqual([starts.a.length, reasonsOf(q)], [3, ['a rate']])
-      await q.cluster.until(() => starts.a.length === 12)
+      for (let i = 0; i < 12; i++) await q.cluster.until(() => starts.a[i])
       const windows = starts.a.slice(3).map((at, i) => at - starts.a[i])
-      assert.ok(windows.every((ms) => ms >= 1_000 && ms < 1_500), `${windows}`)
+      assert.ok(windows.every((ms) => ms >= 45_000 && ms < 55_000), `${windows}`)
     })
   }
 

@@ -53,6 +53,7 @@ describe('concurrent puts', function () {
       await using q = await Queues.start({ size: 1 })
       const gaveUp = new AbortController()
       await q.at(0).put('rival', { id: 'used' })
+      await q.cluster.advance(10)
       const racing = withActions(q.peer(0), (_, send) => {
         gaveUp.abort(new Error('enough'))
         return send()
@@ -89,6 +90,7 @@ describe('concurrent puts', function () {
 
   it('are withdrawn if they are aborted without a quorum', async () => {
     await using q = await Queues.start()
+    await q.at(1).clear()
     q.cluster.partition(q.peer(1))
     await q.cluster.until(() => !q.peer(1).quorum.isAvailable && !q.peer(1).state.session.isHeld)
     const gaveUp = new AbortController()

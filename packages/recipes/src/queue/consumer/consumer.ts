@@ -70,6 +70,9 @@ interface Report extends PromiseWithResolvers<boolean> {
 /** Handlers that start together may block the event loop for this long before the slice is checked. */
 const maxStartingMs = 2
 
+/** This many long errors fit one action. */
+const maxReports = 500
+
 const countersOf = peerTables<number>('queue-consumers')
 
 export class QueueConsumer {
@@ -234,7 +237,7 @@ export class QueueConsumer {
     const { peer, path } = this.#address
     const owner = this.#owner
     const [queue, key] = [this.#port.get(path), this.#key]
-    const reports = this.#reports.splice(0, maxQueueBatch)
+    const reports = this.#reports.splice(0, maxReports)
     if (this.#reports.length > 0) this.#waiter.wake()
     const isOpen = !owner.closing.aborted
     const isClockConfirmed = isOpen && this.#upkeep.hasClock(queue)
