@@ -11,6 +11,17 @@ function byWakeAt(a: Group, b: Group): number {
   return (a.listedWakeAt ?? 0) - (b.listedWakeAt ?? 0) || a.listedTurn - b.listedTurn
 }
 
+/** True after most puts and endings. */
+function isListedAsItIs(group: Group): boolean {
+  return (
+    group.listedTurn === group.turn &&
+    group.listedLevel === group.level &&
+    group.listedPriority === group.line.first?.priority &&
+    group.listedWakeAt === group.wakeAt &&
+    group.listedBytes === bytesOfGroup(group.name, group.recentStarts)
+  )
+}
+
 /**
  * The groups of one queue. It lists those that can start an item apart, so a blocked group costs a
  * claim nothing. Call `update` after each change of a group.
@@ -67,6 +78,7 @@ export class Groups implements Iterable<Group> {
 
   /** Lists the group again, or deletes it if it is empty. */
   update(group: Group): void {
+    if (isListedAsItIs(group)) return
     this.#unlist(group)
     if (group.isEmpty) this.#byName.delete(group.name)
     else this.#list(group)

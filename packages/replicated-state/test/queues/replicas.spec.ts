@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { KeysHash } from '../../src/kv/keys-hash.ts'
+import { atOnce } from '../../src/kv/sliced.ts'
+import { largestFolders } from '../../src/kv/usage.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { SnapshotWriter } from '../../src/snapshot/writer.ts'
-import { Bench, claimOf, putOf, workOf } from './support.ts'
+import { Bench, claimOf, path, putOf, workOf } from './support.ts'
 
 /** Performs one random step on few ids and groups, so that the rules meet. */
 function step(bench, pick) {
@@ -145,6 +148,28 @@ describe('the queues of two replicas', function () {
       return hashAt(new KeysHash(bench.replica), bench.replica.last.index)
     })
     assert.notEqual(first, second)
+  })
+
+  it('are read from the snapshot of the first release that has them', () => {
+    const stored = readFileSync(new URL('fixtures/format-11.snapshot', import.meta.url))
+    const replica = decodeSnapshot(stored) ?? assert.fail('cannot read')
+    const { ids, groups, schedules } = replica.queues.get(path) ?? assert.fail('no queue')
+    const states = [...ids.values()].map(({ id, state, error }) => [id, state, error].join())
+    assert.deepEqual(states, ['x,active,', 'y,delayed,down', 'z,waiting,'])
+    assert.deepEqual([ids.get('x')?.successor?.priority, schedules.get('s')?.next], [7, 100])
+    assert.deepEqual([groups.get('h')?.starts, groups.get('h')?.rate?.perMs], [[5], 1_000])
+    assert.deepEqual(Buffer.from(encodeSnapshot(replica)), stored)
+  })
+
+  it('are counted in the usage, and copied in a part of the state', () => {
+    const bench = new Bench()
+    bench.put(putOf('x'), putOf('y'))
+    const { tree, queues } = bench.replica
+    assert.deepEqual(atOnce(largestFolders(tree, queues)), [{ path, keys: 2, share: 1 }])
+    const part = { keys: tree.list(), queues: queues.list() }
+    const writer = new SnapshotWriter(bench.replica, { keysPerTurn: 1, partBytes: 1 }, part)
+    const copy = decodeSnapshot(finish(writer, () => writer.isDone).parts)
+    assert.equal(copy?.queues.get(path)?.waiting, 2)
   })
 
   it('are read from a damaged snapshot without an exception', () => {
