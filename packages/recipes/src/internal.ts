@@ -23,5 +23,8 @@ export {
   queueItems,
   queueStatus,
 } from './queue/status.ts'
+export { whenNative } from './queue/upgrade/gate.ts'
+export { oldQueuesIn } from './queue/upgrade/old-keys.ts'
+export { oldQueuePaths } from './queue/upgrade/old-queue.ts'
 export { retryFailedItems } from './queue/writes/repairs.ts'
 export { scheduleFolders } from './scheduler/keys.ts'

@@ -1,133 +1,227 @@
-/** Workers, delays and ids beside a real process of 0.10.0. */
+/** A queue beside the real code of 0.10.0, and through a rolling upgrade from it. */
 import assert from 'node:assert/strict'
-import { fileURLToPath } from 'node:url'
-import { queue, type WorkQueue } from '@quorate/recipes'
-import { trackProcess } from '@quorate/test-support/leftovers'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import * as current from '@quorate/recipes'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
-import { Forked } from '@quorate/test-support/processes/child'
 import { secret, useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
-import type { Peer } from 'quorate'
-import type { Message, Request } from './mixed-queue-program.ts'
+import { start } from '../command/run.ts'
 
-const program = fileURLToPath(new URL('mixed-queue-program.ts', import.meta.url))
+const unsupported = { code: 'ERR_QUORATE_FEATURE_UNSUPPORTED' }
+const exists = { code: 'ERR_QUORATE_ITEM_EXISTS' }
+const ignore = () => {}
 
-describe('a queue beside a process of 0.10.0', function () {
-  this.timeout(90_000)
+describe('a queue with peers of 0.10.0', function () {
+  this.timeout(120_000)
   const release = useRelease('0.10.0')
-  let old: Forked<Message, Request>
-  let peer: Peer
-  let jobs: WorkQueue<string>
-  const oldPut = (...values: string[]) => old.ask({ type: 'put', values }, 'put')
-  const oldTakeAll = async () => (await old.ask({ type: 'take-all' }, 'taken')).values
+  let released: { createPeer: typeof createPeer; queue: typeof current.queue }
+  const upgraded = { createPeer, queue: current.queue }
 
   before(async () => {
-    const cluster = uniqueCluster('mixed-queue')
-    const options = {
-      cluster,
+    released = { ...(await import(release.quorate())), ...(await import(release.recipes())) }
+  })
+
+  function optionsOf(warnings: string[] = []) {
+    const warn = (_, text) => void warnings.push(text)
+    const logger = { debug: ignore, info: ignore, warn, error: ignore }
+    const timing = { sessionTimeoutMs: 15_000 }
+    return {
+      cluster: uniqueCluster('mixed-queue'),
       secret,
       transport: 'tcp',
-      timing: { sessionTimeoutMs: 15_000 },
+      timing,
+      logger,
     } as const
-    const first = JSON.stringify({ ...options, bootstrap: { expect: 1 } })
-    old = new Forked(program, [release.quorate(), release.recipes(), first], { limitMs: 60_000 })
-    trackProcess(old.process)
-    await old.next('ready')
-    const ignore = () => {}
-    const logger = { debug: ignore, info: ignore, warn: ignore, error: ignore }
-    peer = await createPeer({ ...options, logger })
-    await within('the new peer joins', peer.ready(), 30_000)
-    jobs = queue(peer, 'jobs').text
-  })
+  }
 
-  after(async () => {
-    await stopAll(peer === undefined ? [] : [peer])
-    await old?.kill()
-  })
+  describe('at an upgraded peer', () => {
+    const warnings: string[] = []
+    let [old, peer] = []
+    const open = (name, options = {}) => [
+      current.queue(peer, name, options).text,
+      released.queue(old, name, options).text,
+    ]
+    const listed = async (jobs) =>
+      (await jobs.list()).map(({ state, id, value }) => `${state} ${id} ${value}`)
 
-  it('the old take gets no active, delayed or failed item, and gets a retried one', async () => {
-    await oldPut('fails', 'active')
-    await jobs.put('delayed', { id: 'delayed', delayMs: 3_600_000 })
-    const finish = Promise.withResolvers<void>()
-    const worker = jobs.process(
-      ({ value }) => (value === 'active' ? finish.promise : Promise.reject(new Error('boom'))),
-      { attempts: 1 },
-    )
-    const counts = { waiting: 0, delayed: 1, active: 1, failed: 1 }
-    await until(
-      'each is in its state',
-      async () => JSON.stringify(await jobs.counts()) === JSON.stringify(counts),
-    )
-    assert.deepEqual(await oldTakeAll(), [])
-    finish.resolve()
-    await worker.stop()
-    const [failed] = await jobs.failed()
-    assert.deepEqual(
-      [await jobs.retry(failed?.id ?? ''), await jobs.remove('delayed')],
-      [true, true],
-    )
-    assert.deepEqual(await oldTakeAll(), ['fails'])
-  })
-
-  it('items with ids keep their order, and the old done frees their ids', async () => {
-    await Promise.all(['a', 'b', 'c'].map((id) => jobs.put(id, { id })))
-    await oldPut('d')
-    await jobs.put('e', { id: 'e' })
-    assert.deepEqual(await oldTakeAll(), ['a', 'b', 'c', 'd', 'e'])
-    await Promise.all(['a', 'x', 'y', 'z'].map((id) => jobs.put(id, { id })))
-    await jobs.put('w', { id: 'w' })
-    assert.deepEqual(await oldTakeAll(), ['a', 'x', 'y', 'z', 'w'])
-  })
-
-  it("the old take gets the value that 'replace' has put", async () => {
-    await jobs.put('first', { id: 'a' })
-    await jobs.put('second', { id: 'a', ifExists: 'replace' })
-    assert.deepEqual(await oldTakeAll(), ['second'])
-  })
-
-  it('lists, trims and retries items that the old process has put', async () => {
-    await oldPut('dropped', 'kept')
-    await peer.state.sync()
-    const worker = jobs.process(() => assert.fail('boom'), {
-      attempts: 1,
-      keepFailed: { count: 1 },
+    before(async () => {
+      const options = optionsOf(warnings)
+      old = await released.createPeer({ ...options, name: 'old-1', bootstrap: { expect: 1 } })
+      await within('the old peer bootstraps', old.ready(), 30_000)
+      peer = await createPeer(options)
+      await within('the new peer joins', peer.ready(), 30_000)
     })
-    const listed = async () => (await jobs.list()).map(({ state, value }) => `${state} ${value}`)
-    await until('one is kept', async () => (await listed()).join() === 'failed kept')
-    await worker.stop()
-    assert.equal(await jobs.retry((await jobs.list())[0]?.id ?? ''), true)
-    assert.deepEqual(await oldTakeAll(), ['kept'])
+
+    after(() => stopAll([peer, old].filter(Boolean)))
+
+    it('puts in order, and shares its ids with the old peer', async () => {
+      const [mine, theirs] = open('ids')
+      await Promise.all([mine.put('a', { id: 'a/1' }), mine.put('b'), mine.put('x', { id: 'a/1' })])
+      await theirs.put('c', { id: 'c' })
+      await mine.put('d', { id: 'd', delayMs: 3_600_000, ifExists: 'fail' })
+      await assert.rejects(mine.put('x', { id: 'c', ifExists: 'fail' }), exists)
+      for (const id of ['a/1', 'd'])
+        await assert.rejects(theirs.put('x', { id, ifExists: 'fail' }), exists)
+      const items = ['waiting a/1 a', 'waiting undefined b', 'waiting c c', 'delayed d d']
+      assert.deepEqual(await listed(theirs), items)
+      await (await theirs.take()).done()
+      await mine.put('again', { id: 'a/1', ifExists: 'ignore' })
+      assert.equal((await theirs.get('a/1')).value, 'again')
+    })
+
+    it('replaces a waiting, a delayed, an active and a failed item', async () => {
+      const [mine, theirs] = open('replaced')
+      await theirs.put('old', { id: 'failed' })
+      const worker = theirs.process(() => assert.fail('boom'), { attempts: 1 })
+      await until('it has failed', async () => (await theirs.failed()).length === 1)
+      await worker.stop()
+      for (const id of ['active', 'waiting', 'last']) await theirs.put('old', { id })
+      await theirs.put('old', { id: 'delayed', delayMs: 3_600_000 })
+      const active = await theirs.take()
+      assert.deepEqual(await mine.counts(), { waiting: 2, delayed: 1, active: 1, failed: 1 })
+      for (const id of ['waiting', 'delayed', 'active'])
+        await mine.put('new', { id, ifExists: 'replace' })
+      for (const id of ['failed', 'active', 'last']) await mine.put('newer', { id })
+      assert.deepEqual(await listed(mine), await listed(theirs))
+      assert.equal((await mine.get('active')).value, 'old')
+      await active.done()
+      assert.deepEqual(await listed(theirs), [
+        'waiting waiting new',
+        'waiting last old',
+        'waiting delayed new',
+        'waiting failed newer',
+        'waiting active newer',
+      ])
+    })
+
+    it('shares a capacity with the old producer', async () => {
+      const [mine, theirs] = open('small', { capacity: 3 })
+      const tries = [mine, theirs].flatMap((jobs) => ['a', 'b', 'c'].map((one) => jobs.tryPut(one)))
+      assert.equal((await Promise.all(tries)).filter(Boolean).length, 3)
+      const putting = mine.put('d')
+      await (await theirs.take()).done()
+      await within('the put has space', putting)
+      assert.deepEqual(await mine.count(), { waiting: 3, taken: 0 })
+    })
+
+    it('rejects the other calls, and the new options', async () => {
+      const [mine, theirs] = open('others')
+      await theirs.put('a', { id: 'a' })
+      for (const call of [
+        () => mine.tryTake(),
+        () => mine.retry('a'),
+        () => mine.remove('a'),
+        () => mine.pause(),
+        () => mine.resume(),
+        () => mine.clear(),
+        () => mine.put('b', { group: 'g' }),
+        () => mine.put('b', { priority: 1 }),
+        () => mine.put('b', { transaction: peer.state.text.transaction().set('/b', '') }),
+        () => mine.setSchedule('s', 'b', { schedule: '0 2 * * *' }),
+      ])
+        await assert.rejects(call(), unsupported, `${call}`)
+      assert.deepEqual(await listed(theirs), ['waiting a a'])
+    })
+
+    it('waits with its worker and take, warns, and is a problem for doctor', async () => {
+      const [mine, theirs] = open('unserved')
+      await mine.put('a')
+      await using _worker = mine.process(() => assert.fail('it must wait'))
+      await assert.rejects(mine.take({ signal: AbortSignal.timeout(300) }), {
+        name: 'TimeoutError',
+      })
+      await until('it warns', () => warnings.some((text) => /unserved.*old-1/.test(text)))
+      const env = { QUORATE_CLUSTER: peer.inspect().cluster.name, QUORATE_SEEDS: peer.address }
+      const { code, stdout } = await start({ ...env, QUORATE_SECRET: secret }, ['doctor']).done
+      assert.notEqual(code, 0)
+      assert.match(stdout, /unserved/)
+      assert.deepEqual(await listed(theirs), ['waiting undefined a'])
+    })
   })
 
-  it("an old worker leaves a new worker's item alone, and counts its attempts", async () => {
-    await jobs.put('a')
-    const { promise: started, resolve: start } = Promise.withResolvers<void>()
-    const finish = Promise.withResolvers<void>()
-    const handler = () => {
-      start()
-      return finish.promise
+  it('has every item once and in order after a rolling upgrade under load', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'quorate-mixed-queue-'))
+    const options = { ...optionsOf(), bootstrap: { expect: 3 } }
+    const [put, handled, tokens] = [[], [], []]
+    const running = new Set()
+
+    async function startReplica(code, name) {
+      const storage = { directory: join(folder, name) }
+      const peer = await code.createPeer({ ...options, name, storage })
+      running.add(peer)
+      await within(`${name} is ready`, peer.ready(), 40_000)
+      const jobs = code.queue(peer, 'jobs').text
+      const producer = `${code === released ? 'old' : 'new'}-${name}`
+      const worker = jobs.process(
+        ({ value, attempt, fencingToken }) => {
+          if (value.endsWith('7') && attempt === 1) throw new Error('once')
+          handled.push({ value, attempt, by: producer })
+          tokens.push([code, fencingToken])
+        },
+        { concurrency: 10, backoffMs: 300 },
+      )
+      let [count, isPutting] = [0, true]
+      const putOne = async () => {
+        const value = `${producer} ${count++}`
+        const delay = value.endsWith('9') && { delayMs: 200 }
+        await jobs.put(value, { ...(count % 2 && { id: value, ifExists: 'fail' }), ...delay })
+        put.push(value)
+      }
+      const putting = (async () => {
+        while (isPutting) await Promise.all([putOne(), putOne(), putOne(), setTimeout(20)])
+      })()
+      const stopPutting = () => {
+        isPutting = false
+        return putting
+      }
+      const stop = async () => {
+        await stopPutting()
+        await worker.stop()
+        await peer.stop()
+      }
+      return { name, jobs, stopPutting, stop }
     }
-    const worker = jobs.process(handler, { backoffMs: () => 1, timeoutMs: 60_000 })
-    await started
-    const stopped = worker.stop()
-    const working = old.ask({ type: 'work', count: 2 }, 'taken')
-    await jobs.put('b')
-    await until('the old worker is done with b', async () => (await jobs.list()).length === 1)
-    finish.reject(new Error('boom'))
-    await stopped
-    assert.deepEqual((await working).values, ['b 1', 'a 2'])
-  })
 
-  it('a worker and the old take handle each item once', async () => {
-    const values = Array.from({ length: 60 }, (_, i) => `${i}`)
-    await Promise.all([
-      oldPut(...values.slice(0, 20)),
-      ...values.slice(20).map((one) => jobs.put(one)),
-    ])
-    const seen: string[] = []
-    await using _worker = jobs.process(({ value }) => seen.push(value), { concurrency: 2 })
-    const taken = await oldTakeAll()
-    await until('all are handled', () => seen.length + taken.length >= values.length)
-    assert.deepEqual([...seen, ...taken].sort(), values.sort())
+    const untilMore = (what, list) => {
+      const wanted = list.length + 150
+      return until(what, () => list.length > wanted, 40_000)
+    }
+    try {
+      const replicas = await Promise.all(['a', 'b', 'c'].map((one) => startReplica(released, one)))
+      for (const [i, { name, stop }] of replicas.entries()) {
+        await untilMore('the old workers work', handled)
+        assert.deepEqual(
+          tokens.filter(([code]) => code === upgraded),
+          [],
+        )
+        await stop()
+        await untilMore('the puts go on', put)
+        replicas[i] = await startReplica(upgraded, name)
+      }
+      await untilMore('the new workers work', handled)
+      for (const replica of replicas) await replica.stopPutting()
+      const isEmpty = async () => Object.values(await replicas[0].jobs.counts()).every((n) => !n)
+      await until('the queue is empty', isEmpty, 40_000)
+    } finally {
+      await stopAll([...running])
+      rmSync(folder, { recursive: true })
+    }
+    assert.deepEqual(handled.map(({ value }) => value).sort(), put.sort())
+    for (const { value, attempt } of handled) assert.equal(attempt, value.endsWith('7') ? 2 : 1)
+    const prompt = handled.filter(({ value }) => !/[79]$/.test(value))
+    const pairOf = ({ value, by }) => `${value.split(' ')[0]} ${by}`
+    for (const items of Map.groupBy(prompt, pairOf).values()) {
+      const numbers = items.map(({ value }) => Number(value.split(' ')[1]))
+      assert.deepEqual(
+        numbers,
+        numbers.toSorted((a, b) => a - b),
+      )
+    }
+    const tokensOf = (code) => tokens.filter(([one]) => one === code).map(([, token]) => token)
+    const lastOld = tokensOf(released).sort((a, b) => Number(b - a))[0]
+    assert.ok(tokensOf(upgraded).length > 150 && tokensOf(upgraded).every((one) => one > lastOld))
   })
 })

@@ -1,5 +1,6 @@
 import type {
   Applied,
+  Limits,
   StoredQueue as Queue,
   QueueAction,
   QueueOutcome,
@@ -28,8 +29,8 @@ export interface QueuePort {
   readonly logTime: () => number
   /** The handle of this peer's session, as consumers store it; undefined unless it is held. */
   readonly session: () => number | undefined
-  /** The largest value of an item, and the most bytes of values in one action. */
-  readonly limits: () => { readonly valueBytes: number; readonly transactionBytes: number }
+  /** The cluster's limits, which also apply to items and to an action's steps. */
+  readonly limits: () => Limits
   /** Whether the feature `queues` is enabled. `submit` needs it. */
   readonly isEnabled: () => boolean
   /** Enables it, and resolves with the names of the peers that prevent that. */

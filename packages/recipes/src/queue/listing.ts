@@ -8,6 +8,8 @@ import {
 } from '@quorate/peer/stateless'
 import { requireWhole } from '../arguments.ts'
 import { checkGroup } from './checks.ts'
+import type { OldItem } from './upgrade/old-keys.ts'
+import type { OldQueue } from './upgrade/old-queue.ts'
 
 const states = ['active', 'waiting', 'delayed', 'failed'] as const
 
@@ -56,18 +58,29 @@ export function checkFilter({ state, group, limit = 0 }: ItemFilter): void {
   requireWhole('limit', limit, 0, Number.MAX_SAFE_INTEGER)
 }
 
-export function describeItem(item: Item, nowMs: number): QueueItem {
+export function describeItem(item: Item | OldItem, nowMs: number): QueueItem {
   const { id, value, group, priority, error } = item
   const state = stateOf(item, nowMs)
   const dueAt = state === 'delayed' ? new Date(item.time) : undefined
   return { id, state, value, group, priority, attempts: item.attempts + item.takes, error, dueAt }
 }
 
-function stateOf({ state, time }: Item, nowMs: number): QueueItemState {
+function stateOf({ state, time }: Item | OldItem, nowMs: number): QueueItemState {
   return state === 'delayed' && time <= nowMs ? 'waiting' : state
 }
 
-export function countItems(queue: Queue | undefined, nowMs: number, group?: string): QueueCounts {
+/** `old` has the items that are not converted yet. They have no group. */
+export function countItems(
+  queue: Queue | undefined,
+  nowMs: number,
+  group?: string,
+  old?: OldQueue,
+): QueueCounts {
+  if (old !== undefined && group === undefined) {
+    const counts = { ...countItems(queue, nowMs) }
+    for (const state of states) counts[state] += old.count(state)
+    return counts
+  }
   if (queue !== undefined && group === undefined) {
     const { waiting, delayed, active, failed } = queue
     const due = delayed.countWhile(({ time }) => time <= nowMs)
@@ -84,11 +97,14 @@ export function listItems(
   queue: Queue | undefined,
   { state, group, limit, offset = 0 }: ItemFilter & { readonly offset?: number | undefined },
   nowMs: number,
-): Item[] {
-  if (queue === undefined) return []
+  old?: OldQueue,
+): (Item | OldItem)[] {
   const wanted: readonly QueueItemState[] = state === undefined ? states : [state]
-  const itemsIn = (one: QueueItemState) =>
-    group === undefined ? itemsOfQueue(queue, one, nowMs) : itemsOfGroup(queue, group, one, nowMs)
+  function* itemsIn(one: QueueItemState): Generator<Item | OldItem> {
+    if (group !== undefined) return yield* queue ? itemsOfGroup(queue, group, one, nowMs) : []
+    const parts = [queue ? itemsOfQueue(queue, one, nowMs) : [], old?.list(one) ?? []]
+    for (const part of one === 'failed' ? parts.reverse() : parts) yield* part
+  }
   const items = wanted.values().flatMap(itemsIn)
   return [...items.drop(offset).take(limit ?? Number.POSITIVE_INFINITY)]
 }

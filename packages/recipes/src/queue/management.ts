@@ -17,7 +17,8 @@ import {
   type QueueCounts,
   type QueueItem,
 } from './listing.ts'
-import { whenNative, whenReadable } from './upgrade/gate.ts'
+import { whenNative } from './upgrade/gate.ts'
+import { oldQueueOf } from './upgrade/old-queue.ts'
 import { changeItem } from './writes/repairs.ts'
 
 export interface FailedItem<T = Uint8Array> {
@@ -87,6 +88,7 @@ const maxCatchUpMs = 1_000
 export function management<T>(address: QueueAddress, decode: Encoding<T>['decode']): Management<T> {
   const { peer, path } = address
   const queue = () => portOf(peer).get(path)
+  const old = () => oldQueueOf(peer, path)
   const now = () => dueClockOf(peer).now()
   const decoded = <Stored extends { readonly value: Uint8Array }>({ value, ...item }: Stored) =>
     withValue(item, () => decode(value, path))
@@ -100,13 +102,13 @@ export function management<T>(address: QueueAddress, decode: Encoding<T>['decode
       checkOptions(options, 'local', 'group')
       checkGroup(options.group)
       await catchUp(address, options)
-      return countItems(queue(), now(), options.group)
+      return countItems(queue(), now(), options.group, old())
     },
     async get(id, options = {}) {
       checkId(id)
       checkOptions(options, 'local')
       await catchUp(address, options)
-      const item = queue()?.ids.get(id)
+      const item = queue()?.ids.get(id) ?? old()?.find(id)
       return item && decoded(describeItem(item, now()))
     },
     async list(options = {}) {
@@ -114,14 +116,16 @@ export function management<T>(address: QueueAddress, decode: Encoding<T>['decode
       checkFilter(options)
       await catchUp(address, options)
       const nowMs = now()
-      return listItems(queue(), options, nowMs).map((item) => decoded(describeItem(item, nowMs)))
+      return listItems(queue(), options, nowMs, old()).map((item) =>
+        decoded(describeItem(item, nowMs)),
+      )
     },
     async failed(options = {}) {
       checkOptions(options, 'limit', 'local')
       const filter = { state: 'failed', limit: options.limit } as const
       checkFilter(filter)
       await catchUp(address, options)
-      return listItems(queue(), filter, now()).map((item) => {
+      return listItems(queue(), filter, now(), old()).map((item) => {
         const { id = '', group, priority, value, error = '', attempts } = item
         return decoded({ id, group, priority, value, error, attempts })
       })
@@ -143,10 +147,11 @@ async function catchUp({ peer, path }: QueueAddress, options: ReadOptions): Prom
     const late = new AbortController()
     const timer = realTime.setTimeout(() => late.abort(), maxCatchUpMs)
     const synced = peer.state.sync({ signal: late.signal }).then(async () => {
-      if (portOf(peer).get(path)?.delayed.size) await confirmClock(dueClockOf(peer), late.signal)
+      const delayed =
+        portOf(peer).get(path)?.delayed.size || oldQueueOf(peer, path)?.sizeOf('delayed')
+      if (delayed) await confirmClock(dueClockOf(peer), late.signal)
     })
     const clear = () => realTime.clearTimeout(timer)
     await unlessAborted(synced.then(clear, clear), signal)
   }
-  await whenReadable(peer, path, { signal, local })
 }

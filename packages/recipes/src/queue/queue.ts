@@ -17,7 +17,7 @@ import { bytesEncoding, type Encoding, jsonEncoding, textEncoding } from './enco
 import { type Management, management } from './management.ts'
 import { type Producer, producer } from './put/producer.ts'
 import { type Taking, taking } from './take/taker.ts'
-import { whenNative } from './upgrade/gate.ts'
+import { oldQueueOf, oldQueuePaths } from './upgrade/old-queue.ts'
 import { checkedSettings, type ProcessOptions, type QueueHandler } from './worker/options.ts'
 import { type QueueWorker, startWorker } from './worker/worker.ts'
 
@@ -82,9 +82,10 @@ export function queue<T = unknown>(
     async count(options = {}) {
       checkOptions(options)
       await peer.state.sync(options)
-      await whenNative(peer, path, options)
+      const old = oldQueueOf(peer, path)
+      const [stored = 0, taken = 0] = [old?.sizeOf('items'), old?.count('active')]
       const { waiting = 0, active = 0 } = portOf(peer).get(path) ?? {}
-      return { waiting, taken: active }
+      return { waiting: waiting + stored - taken, taken: active + taken }
     },
   })
   return { ...viewOf(bytesEncoding), text: viewOf(textEncoding), json: viewOf(jsonEncoding<T>()) }
@@ -94,6 +95,6 @@ export function queue<T = unknown>(
 export function queueNames(peer: RecipePeer): string[] {
   checkPeer(peer)
   const inUse = [...portOf(peer).all()].filter((one) => one.hasData || one.consumers.size > 0)
-  const keys = inUse.map(({ path }) => recipeKeys.parse(path))
+  const keys = [...inUse.map(({ path }) => path), ...oldQueuePaths(peer)].map(recipeKeys.parse)
   return [...new Set(keys.flatMap((key) => (key?.kind === 'queues' ? key.name : [])))].sort()
 }

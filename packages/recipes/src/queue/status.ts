@@ -14,6 +14,8 @@ import {
   type QueueCounts,
   type QueueItem,
 } from './listing.ts'
+import type { OldItem } from './upgrade/old-keys.ts'
+import { type OldQueue, oldQueueOf } from './upgrade/old-queue.ts'
 
 /** One call of `process` that takes items. `id` and `name` are its peer's. */
 export interface QueueWorkerStatus {
@@ -45,6 +47,8 @@ export interface QueueStatus extends QueueCounts {
   readonly lacksWorker: boolean
   /** The active items whose handlers still run more than 3 s after their timeout. */
   readonly overdue: QueueItemStatus[]
+  /** Whether it has the format of an earlier release. Only workers of that release count then. */
+  readonly isUpgrading: boolean
 }
 
 /** A group with waiting items. */
@@ -64,18 +68,22 @@ const overdueAfterMs = 3_000
 
 /** Returns the counts and workers of the queue with this name, and what keeps it from moving. */
 export function queueStatus(peer: RecipePeer, name: string): QueueStatus {
-  const { queue, nowMs } = read(peer, name)
-  const counts = countItems(queue, nowMs)
+  const { queue, old, nowMs } = read(peer, name)
+  const counts = countItems(queue, nowMs, undefined, old)
   const consumers = [...(queue?.consumers.values() ?? [])]
   const workers = consumers.flatMap((consumer) => {
     const { peer: label, isWorker } = aboutOf(consumer)
     const { concurrency } = consumer
     return label !== undefined && isWorker && concurrency > 0 ? { ...label, concurrency } : []
   })
+  workers.push(...(old?.workers ?? []))
   const overdue = queueItems(peer, name, { state: 'active' }).filter((item) => item.isOverdue)
-  const isPaused = queue?.isPaused ?? false
-  const lacksWorker = counts.waiting > 0 && consumers.length === 0 && !isPaused
-  return { ...counts, workers, isPaused, lacksWorker, overdue }
+  const isPaused = queue?.isPaused === true || old?.isPaused === true
+  // An old worker that is not on the roster either holds an item or waits in the line.
+  const isServed =
+    consumers.length + workers.length + counts.active + (old?.sizeOf('workers') ?? 0) > 0
+  const lacksWorker = counts.waiting > 0 && !isServed && !isPaused
+  return { ...counts, workers, isPaused, lacksWorker, overdue, isUpgrading: old !== undefined }
 }
 
 /** Lists items as the queue's `list` does, with their times and holders. It skips `offset` items. */
@@ -84,11 +92,11 @@ export function queueItems(
   name: string,
   filter: ItemFilter & { readonly offset?: number | undefined } = {},
 ): QueueItemStatus[] {
-  const { queue, nowMs } = read(peer, name)
+  const { queue, old, nowMs } = read(peer, name)
   requireFields(undefined, filter, ['state', 'group', 'limit', 'offset'])
   checkFilter(filter)
   requireWhole('offset', filter.offset ?? 0, 0, Number.MAX_SAFE_INTEGER)
-  return listItems(queue, filter, nowMs).map((item) => statusOf(queue as Queue, item, nowMs))
+  return listItems(queue, filter, nowMs, old).map((item) => statusOf(queue, item, nowMs))
 }
 
 /**
@@ -96,8 +104,8 @@ export function queueItems(
  * given back. It is undefined if no item is waiting.
  */
 export function queueHead(peer: RecipePeer, name: string): string | undefined {
-  const { queue, nowMs } = read(peer, name)
-  const [head] = listItems(queue, { state: 'waiting', limit: 1 }, nowMs)
+  const { queue, old, nowMs } = read(peer, name)
+  const [head] = listItems(queue, { state: 'waiting', limit: 1 }, nowMs, old)
   return head && `${head.number} ${head.claim}`
 }
 
@@ -128,22 +136,30 @@ function reasonOf(group: Group, concurrency: number): QueueGroupStatus['reason']
   return group.isAtRate ? 'rate' : 'slots'
 }
 
-function read(peer: RecipePeer, name: string): { queue: Queue | undefined; nowMs: number } {
+function read(
+  peer: RecipePeer,
+  name: string,
+): { queue: Queue | undefined; old: OldQueue | undefined; nowMs: number } {
   checkPeer(peer)
-  return { queue: portOf(peer).get(recipePath('queues', name)), nowMs: dueClockOf(peer).now() }
+  const path = recipePath('queues', name)
+  return {
+    queue: portOf(peer).get(path),
+    old: oldQueueOf(peer, path),
+    nowMs: dueClockOf(peer).now(),
+  }
 }
 
-function statusOf(queue: Queue, item: Item, nowMs: number): QueueItemStatus {
+function statusOf(queue: Queue | undefined, item: Item | OldItem, nowMs: number): QueueItemStatus {
   const described = describeItem(item, nowMs)
   const timeIf = (state: string) => (described.state === state ? item.time : undefined)
-  const consumer = item.holder === undefined ? undefined : queue.consumers.get(item.holder)
+  const consumer = 'holder' in item ? queue?.consumers.get(item.holder ?? '') : undefined
   const about = consumer && aboutOf(consumer)
   const timeoutMs = about?.timeoutMs
   return {
     ...described,
     dueAt: timeIf('delayed'),
     failedAt: timeIf('failed'),
-    startedAt: timeIf('active'),
+    startedAt: consumer && item.time,
     holder: about?.peer,
     timeoutMs,
     isOverdue: timeoutMs !== undefined && nowMs > item.time + timeoutMs + overdueAfterMs,

@@ -8,7 +8,8 @@ import { refuseIfStopped } from '../../peer/end-of-peer.ts'
 import { Waiter } from '../../waiting/waiter.ts'
 import { portOf, type QueueAddress } from '../address.ts'
 import type { Encoding } from '../encodings.ts'
-import { isNative, whenNative } from '../upgrade/gate.ts'
+import { isNative } from '../upgrade/gate.ts'
+import { putDuringUpgrade } from '../upgrade/old-puts.ts'
 import { joinLine, type LineRules } from '../writes/line.ts'
 import { checkedItem, type NewItem, type PutOptions } from './options.ts'
 
@@ -68,9 +69,12 @@ function rulesOf(
       const now = Math.floor(dueClockOf(peer).now())
       return { type: 'put', puts: items.map((item) => putOf(item, now)), capacity, steps: [] }
     },
-    async serve(items, signal, send) {
-      if (!isNative(peer, path)) await whenNative(peer, path, { signal })
+    async serve(items, signal, send, waiting) {
       if (items.some(({ dueMs }) => dueMs)) await confirmClock(dueClockOf(peer), signal)
+      if (!isNative(peer, path)) {
+        const puts = () => plainPutsOf(waiting())
+        if (await putDuringUpgrade(address, { puts, capacity, waits, signal, send })) return
+      }
       if (capacity === undefined || !waits) return void (await send(items.length))
       const first = putOf(items[0] as NewItem, 0)
       const space = () => spaceFor(address, first, capacity)
@@ -90,6 +94,12 @@ function rulesOf(
 function putOf({ value, id, group, priority, ifExists, dueMs }: NewItem, now: number): Put {
   const isDelayed = dueMs !== undefined
   return { value, id, group, priority, ifExists, time: dueMs?.() ?? now, isDelayed }
+}
+
+/** The puts before the first one that only a native queue can take. */
+function plainPutsOf(items: readonly NewItem[]): Put[] {
+  const end = items.findIndex((one) => one.transaction || one.group !== undefined || one.priority)
+  return items.slice(0, end < 0 ? undefined : end).map((item) => putOf(item, 0))
 }
 
 /** How many puts are worth sending, as far as this replica knows. */

@@ -18,18 +18,28 @@ export interface Member {
   readonly transaction?: object | undefined
 }
 
+/** Commits some calls in place of their action. Those that get no code stay in the line. */
+export type Commit = (options: {
+  readonly signal: AbortSignal | undefined
+  readonly onApplied: (outcome: { readonly codes: readonly QueueCode[] }) => void
+}) => Promise<{ readonly codes: readonly QueueCode[] }>
+
+export type Send = (count: number, commit?: Commit) => Promise<boolean>
+
 export interface LineRules<T> {
   readonly actionOf: (members: readonly T[]) => QueueAction
   /** A call that gets this code stays in the line. Only one action is then in flight. */
   readonly staysOn?: QueueCode | undefined
   /**
    * Waits for what the members need, and calls `send` with the number that may go. That resolves with
-   * whether the first call has ended. `signal` and any error concern only the first call.
+   * whether the first call has ended. `signal` and any error concern only the first call. `waiting`
+   * leaves out the members that have ended since.
    */
   readonly serve: (
     members: readonly T[],
     signal: AbortSignal | undefined,
-    send: (count: number) => Promise<boolean>,
+    send: Send,
+    waiting: () => readonly T[],
   ) => Promise<unknown>
 }
 
@@ -80,14 +90,17 @@ async function run<T extends Member>(
     // Without a leader an action would wait unsent, and only a whole one can be withdrawn.
     const isConnected = address.peer.state.session.status === 'connected'
     const round = [...calls.values().take(isConnected ? maxQueueBatch : 1)]
-    const send = async (count: number) => {
-      const waiting = round.filter((call) => calls.has(call)).slice(0, count)
-      const batches = batchesOf(address, waiting, rules.staysOn === undefined ? maxActions : 1)
-      await Promise.all(batches.map((batch) => submit(address, batch, rules)))
+    const left = () => round.filter((call) => calls.has(call))
+    const send: Send = async (count, commit) => {
+      const waiting = left().slice(0, count)
+      const batches = commit
+        ? [waiting]
+        : batchesOf(address, waiting, rules.staysOn === undefined ? maxActions : 1)
+      await Promise.all(batches.map((batch) => submit(address, batch, rules, commit)))
       return !calls.has(first)
     }
-    const members = round.map(({ member }) => member)
-    await rules.serve(members, first.signal, send).catch((error) => first.reject(error))
+    const members = () => left().map(({ member }) => member)
+    await rules.serve(members(), first.signal, send, members).catch((error) => first.reject(error))
   }
   onEmpty()
 }
@@ -119,21 +132,26 @@ async function submit<T extends Member>(
   { peer, path }: QueueAddress,
   batch: readonly Call<T>[],
   { actionOf, staysOn }: LineRules<T>,
+  commit: Commit = (options) =>
+    portOf(peer).submit(path, actionOf(batch.map(({ member }) => member)), {
+      ...options,
+      transaction: batch[0]?.member.transaction,
+    }),
 ): Promise<void> {
   const flight = { callers: batch.length, withdrawal: new AbortController() }
   for (const call of batch) call.flight = flight
   let lateCodes: readonly QueueCode[] = []
   try {
-    const { codes } = await portOf(peer).submit(path, actionOf(batch.map(({ member }) => member)), {
+    const { codes } = await commit({
       signal: batch.every(({ signal }) => signal) ? flight.withdrawal.signal : undefined,
-      transaction: batch[0]?.member.transaction,
       onApplied: (outcome) => {
         lateCodes = outcome.codes
       },
     })
     for (const [i, call] of batch.entries()) {
       call.flight = undefined
-      if (codes[i] !== staysOn) call.resolve(codes[i] as QueueCode)
+      const code = codes[i]
+      if (code !== undefined && code !== staysOn) call.resolve(code)
       else if (call.signal?.aborted) call.reject(call.signal.reason)
     }
   } catch (error) {
