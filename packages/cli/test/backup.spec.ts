@@ -3,9 +3,9 @@ import { tokenOf } from '@quorate/kernel'
 import type { KeyValue } from '@quorate/peer'
 import { atOnce } from '@quorate/replicated-state'
 import { parseToken } from '../src/arguments.ts'
-import { decodeBackup, encodeBackup } from '../src/backup/format.ts'
+import { countsOf, decodeBackup, encodeBackup } from '../src/backup/format.ts'
 import { restoreMarker } from '../src/backup/markers.ts'
-import { neededBytes, planRestore } from '../src/backup/plan.ts'
+import { planRestore } from '../src/backup/plan.ts'
 import { lastingKeys } from '../src/backup/selection.ts'
 import { countersFor } from '../src/backup/tokens.ts'
 
@@ -51,6 +51,32 @@ describe('A backup', () => {
       await assert.rejects(decodeBackup([file.subarray(0, i)]), { exitCode: 6 })
     }
     await assert.rejects(decodeBackup([file, file]), { exitCode: 6 })
+  })
+
+  it('reads back its queues, and is refused if it is cut among them', async () => {
+    const content = { value: Buffer.from([0, 10]), id: 'a', group: 'g', priority: -3 }
+    const flags = { isDelayed: true, isFailed: false, isIdGenerated: false, ifExists: 'ignore' }
+    const item = {
+      ...content,
+      ...flags,
+      time: 0,
+      at: 0,
+      attempts: 2,
+      takes: 0,
+      crashes: 1,
+      error: '',
+    }
+    const schedule = { ...content, priority: 0, rule: 'r', next: 7 }
+    const queues = [
+      { path: '/a', isPaused: false, schedules: [schedule], items: [item, item] },
+      { path: '/b', isPaused: true, schedules: [], items: [] },
+    ]
+    const counted = { ...header, ...countsOf(queues) }
+    const written = Buffer.concat([...encodeBackup(counted, keys, queues)])
+    const backup = await decodeBackup([written])
+    assert.deepEqual([backup.header, backup.keys, backup.queues], [counted, keys, queues])
+    for (const i of written.keys())
+      await assert.rejects(decodeBackup([written.subarray(0, i)]), { exitCode: 6 })
   })
 
   it('omits a container that has only ephemeral keys, but keeps an unused one', () => {
@@ -104,13 +130,5 @@ describe('A backup', () => {
     assert.throws(() => plan(false, ...keys, key('/new', '1')), /such as \/new;.*--replace/)
     assert.throws(() => plan(false, { ...keys[0], value: Buffer.from('newer') }), /--replace/)
     assert.deepEqual(plan(true, ...keys, key('/new', '1')), ['/new'])
-  })
-
-  it("needs space for a queue's pause, which stays until the restore ends", () => {
-    const bytesBeside = (name) => {
-      const keys = [{ path: `/recipes/queues/mail/${name}`, value: new Uint8Array() }]
-      return atOnce(neededBytes({ keys: [] }, { keys }))
-    }
-    assert.ok(bytesBeside('paused') > bytesBeside('other'))
   })
 })

@@ -4,7 +4,14 @@
  * @packageDocumentation
  */
 
-export { keysOfContender, type QueueItemStatus, retryFailedItems } from '@quorate/recipes/internal'
+export {
+  keysOfContender,
+  oldQueuePaths,
+  oldQueuesIn,
+  type QueueItemStatus,
+  retryFailedItems,
+  whenNative,
+} from '@quorate/recipes/internal'
 export { commandMetadata, isCommand } from './cluster/commands.ts'
 export { ClusterRisks, risksIn } from './cluster/risks.ts'
 export { type MemberRole, type Roles, roleOf } from './cluster/roles.ts'

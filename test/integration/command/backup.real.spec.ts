@@ -154,7 +154,8 @@ describe('quorate backup and restore', function () {
     await succeed(old, 'backup', file)
     await succeed(next, 'restore', file)
 
-    for (const id of ['failed', 'active', 'waiting', 'delayed']) await target.put('twice', { id })
+    for (const id of ['failed', 'active', 'waiting', 'delayed'])
+      await target.put('twice', { id, ifExists: 'ignore' })
     assert.deepEqual(await target.counts(), { waiting: 3, delayed: 1, active: 0, failed: 1 })
     const failed = { id: 'failed', value: 'failed', error: 'boom', attempts: 1 }
     assert.deepEqual(await target.failed(), [failed])
@@ -166,8 +167,6 @@ describe('quorate backup and restore', function () {
     await worker.stop()
     assert.deepEqual(seen, ['taken 1', 'active 2', 'waiting 1', 'new 1', 'failed 1'])
     assert.equal(await target.remove('delayed'), true)
-    const left = () => next.state.local.children('/recipes/queues/jobs').names
-    await until('the items leave no key', () => left().length === 0)
   })
 
   it('restores the value that replaces an active item, and none of the workers', async () => {
@@ -182,10 +181,10 @@ describe('quorate backup and restore', function () {
     const item = await target.take()
     assert.deepEqual([item.value, item.attempt], ['second', 1])
     await item.done()
-    assert.deepEqual(next.state.local.children('/recipes/queues/jobs').names, [])
+    assert.deepEqual(await target.list(), [])
   })
 
-  it('restores a queue while its workers run, and leaves no key of a handled item', async () => {
+  it('restores a queue while its workers run, in its order', async () => {
     const [old, next] = [await cluster(), await cluster()]
     const [source, target] = [queue(old, 'jobs').text, queue(next, 'jobs').text]
     const ids = Array.from({ length: 1_000 }, (_, i) => `${i}`)
@@ -197,9 +196,25 @@ describe('quorate backup and restore', function () {
     await succeed(next, 'restore', file)
     await until('all items are handled', () => seen.length > ids.length)
     await worker.stop()
-    await next.state.sync()
-    assert.deepEqual(next.state.local.children('/recipes/queues/jobs').names, [])
+    assert.deepEqual(await target.list(), [])
     assert.deepEqual(seen, [...ids, 'due'])
+  })
+
+  it('restores one queue with --subtree, and refuses a store that is too small for it', async () => {
+    const peer = await cluster()
+    const [jobs, other] = [queue(peer, 'jobs').text, queue(peer, 'other').text]
+    for (const one of [jobs, other]) await one.put('saved'.padEnd(50_000))
+    await succeed(peer, 'backup', file)
+    for (const one of [jobs, other]) await one.put('new')
+    const subtree = ['--subtree', '/recipes/queues/jobs']
+    assert.match((await run(peer, 'restore', file, ...subtree)).stderr, /would run twice/)
+    await succeed(peer, 'restore', file, ...subtree, '--replace')
+    assert.deepEqual([(await jobs.list()).length, (await other.list()).length], [1, 2])
+    await peer.reconfigure({
+      limits: { storeBytes: 90_000, valueBytes: 60_000, transactionBytes: 60_000 },
+    })
+    const { stderr } = await run(peer, 'restore', file, '--replace')
+    assert.match(stderr, /raise storeBytes.*nothing has changed/)
   })
 
   for (const flags of [[], ['--keys-only']]) {

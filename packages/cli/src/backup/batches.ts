@@ -17,32 +17,21 @@ const targetBatch = { nodes: maxWholeNodes - 512, bytes: 1024 * 1024 }
 /** The size of the value that the cluster has at a path; 0 if it has none. */
 type PresentBytes = (path: string) => number
 
-type Group = 'first' | 'other' | 'items' | 'delayed'
-
 /** Values that shrink go first, so that the store never exceeds its final size. */
 export function* inWritingOrder(
   keys: readonly SavedKey[],
   presentBytes: PresentBytes,
 ): Sliced<SavedKey[]> {
-  const groups: Record<Group, SavedKey[]> = { first: [], other: [], items: [], delayed: [] }
+  const [first, others]: [SavedKey[], SavedKey[]] = [[], []]
   for (const key of keys) {
-    groups[shrinks(key, presentBytes) ? 'first' : groupOf(key)].push(key)
+    ;(shrinks(key, presentBytes) ? first : others).push(key)
     yield 1
   }
-  return groups.first.concat(groups.other, groups.items, groups.delayed)
+  return first.concat(others)
 }
 
 function shrinks({ path, value }: SavedKey, presentBytes: PresentBytes): boolean {
   return value.length < presentBytes(path)
-}
-
-/**
- * A running worker may finish a queue's item as soon as it exists. Items therefore go last, or their
- * other keys would be written after that, and stay for ever.
- */
-function groupOf({ path }: SavedKey): Group {
-  const folder = /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/(items|delayed)\//.exec(path)?.[1]
-  return folder === 'items' || folder === 'delayed' ? folder : 'other'
 }
 
 export function asWholeNode(key: SavedKey): WholeNode {

@@ -1,6 +1,12 @@
 /** Reads what a backup holds from a replica: the state as it would be if every session ended. */
 import { tokenOf } from '@quorate/kernel'
-import { atOnce, type Replica, rootPath, type SavedRecord } from '@quorate/replicated-state'
+import {
+  atOnce,
+  type Replica,
+  rootPath,
+  type SavedRecord,
+  savedQueueOf,
+} from '@quorate/replicated-state'
 import type { Contents, SavedKey } from './contents.ts'
 import { ancestorsOf, lastingKeys, nodePathsOf } from './selection.ts'
 
@@ -10,8 +16,10 @@ export function capture(replica: Replica): Contents {
   const { tree, records, epoch } = replica
   const all = tree.entries(rootPath, true).entries
   const lasting = atOnce(lastingKeys(all))
+  const queues = [...replica.queues].filter(({ hasData }) => hasData).map(savedQueueOf)
   if (!records.areKept) {
     return {
+      queues,
       keys: lasting.map(({ path, value, version, isContainer, ttlMs }) => {
         return { path, value, version, isContainer, ttlMs }
       }),
@@ -34,7 +42,7 @@ export function capture(replica: Replica): Contents {
       : node
     ;(node.version > 0 ? keys : parents).push(saved)
   }
-  return { keys, parents }
+  return { keys, parents, queues }
 }
 
 /** Reads a node that exists. */

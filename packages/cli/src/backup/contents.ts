@@ -1,5 +1,5 @@
 /** What a backup holds besides its header. */
-import type { SavedRecord } from '@quorate/replicated-state'
+import type { SavedQueue, SavedRecord } from '@quorate/replicated-state'
 
 export interface SavedKey {
   readonly path: string
@@ -15,4 +15,5 @@ export interface Contents {
   readonly keys: readonly SavedKey[]
   /** The root and the implicit parents. If it is set, they and all keys have records. */
   readonly parents?: readonly SavedKey[]
+  readonly queues?: readonly SavedQueue[]
 }

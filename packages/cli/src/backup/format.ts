@@ -3,13 +3,14 @@
  * SHA-256 of all bytes before that line. A file that was cut short therefore has no checksum.
  *
  * Version 2 has a record for each of ZooKeeper's nodes, and lines for the nodes that are not keys. A
- * cluster without records gets version 1.
+ * cluster without records gets version 1. Version 3 is either of these, with queues after the keys.
  */
 import { createHash } from 'node:crypto'
+import type { SavedQueue } from '@quorate/replicated-state'
 import { pipe } from 'it-pipe'
 import { exitCodes, Failure } from '../failure.ts'
 import type { Contents, SavedKey } from './contents.ts'
-import { isCount, keyOf, lineOf } from './lines.ts'
+import { addToQueues, isCount, keyOf, lineOf, linesOfQueue } from './lines.ts'
 
 export interface Header {
   /** The cluster's name and id. */
@@ -23,8 +24,12 @@ export interface Header {
   readonly keys: number
   /** Missing in a backup without versions. */
   readonly hasVersions?: true
-  /** How many nodes are not keys: the root and the implicit parents. Only version 2 has it. */
+  /** How many nodes are not keys: the root and the implicit parents. Missing without records. */
   readonly parents?: number
+  /** Only version 3 has these. */
+  readonly queues?: number
+  readonly schedules?: number
+  readonly items?: number
 }
 
 export interface Backup extends Contents {
@@ -33,7 +38,7 @@ export interface Backup extends Contents {
 }
 
 const format = 'quorate-backup'
-const versions = { keys: 1, nodes: 2 }
+const versions = { keys: 1, nodes: 2, queues: 3 }
 const start = Buffer.from(`{"format":"${format}"`)
 const lineFeed = 0x0a
 const carriageReturn = 0x0d
@@ -42,15 +47,34 @@ const targetChunkBytes = 256 * 1024
 /** More than the largest value in base64, with the longest ACL. */
 const maxLineBytes = 16 * 1024 * 1024
 
-/** Yields the bytes of a backup. The header must count the keys and the parents among them. */
-export function encodeBackup(header: Header, keys: Iterable<SavedKey>): Iterable<Buffer> {
-  return pipe(linesOf(header, keys), inChunks, withChecksum)
+/** The header's counts of these queues; none if there is no queue. */
+export function countsOf(
+  queues: readonly SavedQueue[],
+): Pick<Header, 'queues' | 'schedules' | 'items'> {
+  const sum = (list: 'schedules' | 'items') => queues.reduce((n, one) => n + one[list].length, 0)
+  if (queues.length === 0) return {}
+  return { queues: queues.length, schedules: sum('schedules'), items: sum('items') }
 }
 
-function* linesOf(header: Header, keys: Iterable<SavedKey>): Generator<string> {
-  const version = header.parents === undefined ? versions.keys : versions.nodes
+/** Yields the bytes of a backup. The header must count the keys, the parents among them, and the queues. */
+export function encodeBackup(
+  header: Header,
+  keys: Iterable<SavedKey>,
+  queues: readonly SavedQueue[] = [],
+): Iterable<Buffer> {
+  return pipe(linesOf(header, keys, queues), inChunks, withChecksum)
+}
+
+function* linesOf(
+  header: Header,
+  keys: Iterable<SavedKey>,
+  queues: readonly SavedQueue[],
+): Generator<string> {
+  const ofKeys = header.parents === undefined ? versions.keys : versions.nodes
+  const version = queues.length > 0 ? versions.queues : ofKeys
   yield JSON.stringify({ format, version, ...header })
   for (const key of keys) yield lineOf(key)
+  for (const queue of queues) yield* linesOfQueue(queue)
 }
 
 function* inChunks(lines: Iterable<string>): Generator<Buffer> {
@@ -130,14 +154,20 @@ function fromStart(file: Buffer): Buffer {
 async function collect(lines: AsyncIterable<Buffer>): Promise<Backup> {
   const hash = createHash('sha256')
   const keys: SavedKey[] = []
+  const queues: SavedQueue[] = []
+  let number = 0
   let header: Header | undefined
   let sha256: string | undefined
   for await (const line of lines) {
     if (sha256 !== undefined && line.length === 1) continue
     if (sha256 !== undefined) throw damaged('there is data after its checksum')
+    number++
     if (header === undefined) header = headerOf(recordOf(line, 1))
-    else if (keys.length < linesIn(header)) keys.push(readKey(line, keys.length + 2, header))
-    else {
+    else if (keys.length < linesIn(header)) keys.push(readKey(line, number, header))
+    else if (number <= 1 + keys.length + queueLinesIn(header)) {
+      if (!addToQueues(queues, recordOf(line, number)))
+        throw damaged(`line ${number} is not part of a queue`)
+    } else {
       sha256 = hash.digest('hex')
       if (line.toString() !== checksumLine(sha256)) throw damaged('its checksum does not match')
       continue
@@ -147,13 +177,17 @@ async function collect(lines: AsyncIterable<Buffer>): Promise<Backup> {
   if (header === undefined) throw damaged('it is empty')
   if (sha256 === undefined)
     throw damaged(`it ends after ${keys.length} of ${linesIn(header)} keys, without a checksum`)
-  if (header.parents === undefined) return { header, keys, sha256 }
+  if (header.parents === undefined) return { header, keys, queues, sha256 }
   const parents = keys.filter(({ version }) => version === 0)
-  return { header, keys: keys.filter(({ version }) => version !== 0), parents, sha256 }
+  return { header, keys: keys.filter(({ version }) => version !== 0), parents, queues, sha256 }
 }
 
 function linesIn({ keys, parents = 0 }: Header): number {
   return keys + parents
+}
+
+function queueLinesIn({ queues = 0, schedules = 0, items = 0 }: Header): number {
+  return queues + schedules + items
 }
 
 function readKey(line: Buffer, number: number, { parents }: Header): SavedKey {
@@ -172,19 +206,25 @@ function recordOf(line: Buffer, number: number): Record<string, unknown> {
 
 function headerOf(record: Record<string, unknown>): Header {
   if (!isCount(record.version)) throw damaged('its header has no format version')
-  if (record.version !== versions.keys && record.version !== versions.nodes) {
-    const text = `the backup has format version ${record.version}, and this release reads ${versions.keys} and ${versions.nodes}; use the release that wrote it`
+  if (record.version < versions.keys || record.version > versions.queues) {
+    const text = `the backup has format version ${record.version}, and this release reads ${versions.keys} to ${versions.queues}; use the release that wrote it`
     throw new Failure(exitCodes.damaged, text)
   }
   const { cluster, clusterId, epoch, revision, sequence, createdAt, keys, parents } = record
-  const hasNodes = record.version === versions.nodes
+  const { queues, schedules, items } = record
+  const counts = record.version === versions.queues ? { queues, schedules, items } : {}
+  const hasNodes =
+    record.version === versions.nodes || ('queues' in counts && parents !== undefined)
   const isValid =
     [cluster, clusterId, createdAt].every((text) => typeof text === 'string') &&
-    [epoch, revision, sequence, keys, hasNodes ? parents : 0].every(isCount)
+    [epoch, revision, sequence, keys, hasNodes ? parents : 0, ...Object.values(counts)].every(
+      isCount,
+    )
   if (!isValid) throw damaged('its header is incomplete')
   const added = {
     ...(record.hasVersions === true && { hasVersions: true }),
     ...(hasNodes && { parents }),
+    ...counts,
   }
   return { cluster, clusterId, epoch, revision, sequence, createdAt, keys, ...added } as Header
 }

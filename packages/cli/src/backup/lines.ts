@@ -1,5 +1,11 @@
-/** Converts a key or node to and from its line in a backup. The fields of `node` have ZooKeeper's names. */
-import { type AclEntry, openAcl, type SavedRecord } from '@quorate/replicated-state'
+/** Converts a key, node or queue to and from its lines in a backup. The fields of `node` have ZooKeeper's names. */
+import {
+  type AclEntry,
+  openAcl,
+  type SavedItem,
+  type SavedQueue,
+  type SavedRecord,
+} from '@quorate/replicated-state'
 import type { SavedKey } from './contents.ts'
 
 type Fields = Record<string, unknown>
@@ -30,6 +36,37 @@ function fieldsOf(record: SavedRecord): Fields {
     isNull: record.isNull || undefined,
     mode: record.lingers,
   }
+}
+
+/** A queue has a line of its own, and then one for each schedule and each item. */
+export function* linesOfQueue({ path, isPaused, schedules, items }: SavedQueue): Generator<string> {
+  const encoded = (one: Pick<SavedItem, 'value'>) => {
+    const fields = { ...one, value: Buffer.from(one.value).toString('base64') }
+    // Most fields of most items are 0 or false.
+    const isStored = ([name, field]: [string, unknown]) => defaults[name] !== field
+    return Object.fromEntries(Object.entries(fields).filter(isStored))
+  }
+  yield JSON.stringify({ queue: path, isPaused })
+  for (const schedule of schedules) yield JSON.stringify({ schedule: encoded(schedule) })
+  for (const item of items) yield JSON.stringify({ item: encoded(item) })
+}
+
+const defaults: Fields = {
+  ...{ priority: 0, attempts: 0, takes: 0, crashes: 0, ifExists: 'fail' },
+  ...{ isDelayed: false, isFailed: false, isIdGenerated: false },
+}
+
+/** Adds a line of `linesOfQueue` to the queues. Returns false if it is none. */
+export function addToQueues(queues: SavedQueue[], fields: Fields): boolean {
+  const { queue: path, isPaused, schedule, item } = fields
+  if (typeof path === 'string')
+    return queues.push({ path, isPaused: isPaused === true, schedules: [], items: [] }) > 0
+  const stored: Fields = { ...((schedule ?? item) as object) }
+  const list = queues.at(-1)?.[schedule ? 'schedules' : 'items'] as unknown[] | undefined
+  const isComplete = schedule ? typeof stored.rule === 'string' : isCount(stored.time)
+  if (list === undefined || !isComplete || typeof stored.value !== 'string') return false
+  const value = Buffer.from(stored.value, 'base64')
+  return list.push({ ...(schedule ? { priority: 0 } : defaults), ...stored, value }) > 0
 }
 
 export function isCount(value: unknown): value is number {

@@ -1,4 +1,4 @@
-/** The keys that a restore or an import writes for itself. The two markers are not part of a backup. */
+/** The keys that a restore or an import writes for itself. The markers are not part of a backup. */
 
 /** Exists from the first change of a restore to its last. `markerValue` gives its value. */
 export const restoreMarker = '/quorate/restore'
@@ -6,8 +6,11 @@ export const restoreMarker = '/quorate/restore'
 /** An ephemeral key that keeps two restores from running at once. */
 export const restoreOwner = '/quorate/restore-owner'
 
+/** Says which backup's queue items were imported last, and how far. No queue has this path. */
+export const queueReceipt = '/recipes/queues'
+
 export function isMarker(path: string): boolean {
-  return path === restoreMarker || path === restoreOwner
+  return path === restoreMarker || path === restoreOwner || path === queueReceipt
 }
 
 /** The id of what is being restored, and after a space the subtree, unless that is the whole tree. */

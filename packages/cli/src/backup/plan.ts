@@ -7,7 +7,6 @@ import { counted, shownBytes } from '../terminal/text.ts'
 import type { Contents, SavedKey } from './contents.ts'
 import type { Backup } from './format.ts'
 import { isMarker, isReceipt, markerValue, restoreMarker, subtreeOfMarker } from './markers.ts'
-import { isOfRunningRecipe, isUnlabelledItem } from './queues.ts'
 import { describeReplacement } from './replacement.ts'
 import { isWithin } from './scope.ts'
 import { lastingKeys, nodePathsOf, storeBytesOf } from './selection.ts'
@@ -27,6 +26,8 @@ export interface Target {
   readonly subtree?: string
   /** The size of the keys outside that part. @default 0 */
   readonly keptBytes?: number
+  /** The size of all queues afterwards. @default 0 */
+  readonly queueBytes?: number
 }
 
 type Scoped = Pick<Target, 'keys' | 'subtree'>
@@ -55,11 +56,8 @@ export function* planRestore(backup: Omit<Backup, 'header'>, target: Target): Sl
   const { existing, isKept, isRestored } = yield* compare(backup, target)
   const isResumed = marker === markerValue(backup.sha256, subtree)
   // The application may have written since the restore was interrupted.
-  const isForeign = (key: KeyValue) => {
-    // A saved item that the queue already has would run twice.
-    if (staysIn(target, key)) return !isResumed && isUnlabelledItem(key.path) && isRestored(key)
-    return !isReceipt(key.path) && !(isResumed && isRestored(key))
-  }
+  const isForeign = (key: KeyValue) =>
+    !staysIn(target, key) && !isReceipt(key.path) && !(isResumed && isRestored(key))
   const foreign = mayReplace ? [] : yield* filtered(existing, isForeign)
   if (foreign.length > 0) {
     const found = `${counted(foreign.length, isResumed ? 'other key' : 'key')}, such as ${foreign[0]?.path}`
@@ -93,9 +91,9 @@ function staysIn({ merges, subtree = rootPath }: Target, { path, owner }: KeyVal
   )
 }
 
-/** A queue's pause stays until the restore ends, or its workers would start items that it replaces. */
-export function isPause(path: string): boolean {
-  return /^\/recipes\/(?:escaped\/)?queues\/[^/]+\/paused$/.test(path)
+/** Whether the key belongs to a recipe that writes it by itself, also during a restore. */
+export function isOfRunningRecipe(path: string): boolean {
+  return /^\/recipes\/(?:escaped\/)?(?:queues|schedules|schedule-runs|rate-limiters)\//.test(path)
 }
 
 /** Says which of the cluster's keys the restore loses; undefined if it loses none. */
@@ -150,13 +148,14 @@ function ephemeralKeys(keys: readonly KeyValue[]): KeyValue[] {
 export function* neededBytes({ keys, parents = [] }: Contents, target: Target): Sliced<number> {
   const saved = yield* byPath(target.merges === true ? keys : [])
   const isExtra = (key: KeyValue) => {
-    if (!staysIn(target, key)) return isPause(key.path)
+    if (!staysIn(target, key)) return false
     const same = saved.get(key.path)
     return same === undefined || Buffer.compare(same.value, key.value) !== 0
   }
   const all = [keys, ephemeralKeys(target.keys), yield* filtered(target.keys, isExtra)].flat()
-  const { subtree = rootPath, keptBytes = 0 } = target
-  const otherBytes = keptBytes + markerBytes + Buffer.byteLength(markerValue('', subtree))
+  const { subtree = rootPath, keptBytes = 0, queueBytes = 0 } = target
+  const otherBytes =
+    keptBytes + queueBytes + markerBytes + Buffer.byteLength(markerValue('', subtree))
   if (target.hasRecords !== true) return (yield* storeBytesOf(all)) + otherBytes
   const plainBytes = bytesOfRecord({ acl: openAcl })
   let bytes = (yield* storeBytesOf(all, plainBytes)) + otherBytes + markerNodes * plainBytes

@@ -1,84 +1,235 @@
 /**
- * Restores queues and schedules beside the running application, which writes their keys by itself.
- * A key that it has written stays. The saved items join the new ones, so that no item is lost.
+ * Restores queues beside the running application. The saved items join the new ones, and a schedule
+ * that the application has set stays.
  *
- * An item's name is its number, and a new cluster starts at 1 again. So the restore first raises the
- * version of the queue's own key, which makes later puts take higher numbers. A saved item whose name
- * is in use by then gets a label, as an item with an id has. The label depends only on the backup, so
- * a repeated restore writes no item twice.
+ * Each import also writes a receipt that counts the imports so far. A resumed restore goes on from
+ * there and a repeated one is refused, so no item is added twice, even if it has already run.
  */
-import type { Sliced, Tree } from '@quorate/replicated-state'
-import type { Contents, SavedKey } from './contents.ts'
+import { createHash } from 'node:crypto'
+import { oldQueuePaths, oldQueuesIn, whenNative } from '@quorate/inspect'
+import type { Peer } from '@quorate/peer'
+import {
+  bytesOfContent,
+  bytesOfError,
+  bytesOfGroup,
+  bytesOfSchedule,
+  type Item,
+  importOf,
+  maxQueueBatch,
+  type QueueAction,
+  queueBytes,
+  rootPath,
+  type SavedItem,
+  type SavedQueue,
+  type Sliced,
+  type StoredQueue,
+} from '@quorate/replicated-state'
+import { counted } from '../terminal/text.ts'
+import type { SavedKey } from './contents.ts'
+import type { Backup } from './format.ts'
+import { queueReceipt } from './markers.ts'
+import { refusal } from './plan.ts'
+import { isWithin } from './scope.ts'
+import { inTurns } from './turns.ts'
+import type { Restoring } from './writing.ts'
 
-/** Whether the key belongs to a queue, a schedule or a rate limiter. */
-export function isOfRunningRecipe(path: string): boolean {
-  return /^\/recipes\/(?:escaped\/)?(?:queues|schedules|schedule-runs|rate-limiters)\//.test(path)
+export interface QueuePlan {
+  readonly imports: readonly SavedQueue[]
+  /** How many of them an interrupted restore has made. */
+  readonly done: number
+  /** The size of all queues afterwards. */
+  readonly bytes: number
+  /** What `--replace` deletes; undefined if that is nothing. */
+  readonly loss: string | undefined
 }
 
-/** The queue's folder, the subfolder, the label if any, the number, and the rest of the path. */
-const itemPath =
-  /^(\/recipes\/(?:escaped\/)?queues\/[^/]+)\/(items|taken)\/item-([^/]+-)?(\d{16})(\/.*)?$/
-
-/** Whether it is an item whose name another item can have too. A label has a random part. */
-export function isUnlabelledItem(path: string): boolean {
-  const [, , folder, label] = itemPath.exec(path) ?? []
-  return folder === 'items' && label === undefined
+interface Receipt {
+  readonly sha256?: string
+  readonly subtree?: string
+  readonly mayReplace?: boolean
+  readonly done?: number
 }
 
-/** Returns the own key of each queue that has items, with a version that no item's number exceeds. */
-export function* queueKeysOf(keys: readonly SavedKey[]): Sliced<Map<string, SavedKey>> {
-  const highest = new Map<string, number>()
-  for (const { path } of keys) {
-    const [, queue, , , number] = itemPath.exec(path) ?? []
-    if (queue !== undefined) highest.set(queue, Math.max(highest.get(queue) ?? 0, Number(number)))
-    yield 1
+/** A larger import would delay the application's own writes. */
+const targetImportBytes = 512 * 1024
+
+/** The receipt and its parent, with their records. */
+const receiptBytes = 1_400
+
+/** Turns the keys in which earlier releases stored queues into saved queues. */
+export function withoutQueueKeys(backup: Backup): Backup {
+  const { header, keys, parents, queues = [] } = backup
+  const isOther = ({ path }: SavedKey) => !/^\/recipes\/(?:escaped\/)?queues(?:\/|$)/.test(path)
+  return {
+    ...backup,
+    keys: keys.filter(isOther),
+    ...(parents && { parents: parents.filter(isOther) }),
+    // A queue that was saved during its conversion is in both, and its native items come first.
+    queues: [...queues, ...oldQueuesIn(keys, Date.parse(header.createdAt) || 0)],
   }
-  const own = new Map<string, SavedKey>()
-  for (const key of keys) {
-    const number = highest.get(key.path)
-    if (number !== undefined)
-      own.set(key.path, { ...key, version: Math.max(key.version ?? 1, number) })
-    yield 1
-  }
-  return own
 }
 
-interface Merge {
-  readonly tree: Pick<Tree, 'get' | 'has'>
-  /** From `queueKeysOf`, and already written. */
-  readonly queues: ReadonlyMap<string, SavedKey>
-  /** The backup's checksum. */
-  readonly sha256: string
-  /** Whether an equal item is one that this restore wrote before it was interrupted. */
-  readonly isResumed: boolean
+/** Enables native queues if the restore needs them, and converts those that it concerns. */
+export async function convertQueues(restoring: Restoring, signal: AbortSignal): Promise<void> {
+  const { peer, backup, ask, mayReplace, subtree = rootPath } = restoring
+  const old = oldQueuePaths(peer).filter((path) => isWithin(path, subtree))
+  if (!backup.queues?.length && !(mayReplace && old.length > 0)) return
+  const oldPeers = await ask((options) => portOf(peer).enable(options))
+  if (oldPeers.length > 0)
+    throw refusal(`to restore queues, first upgrade or remove ${oldPeers.join(', ')}`)
+  for (const path of old) await whenNative(peer, path, { signal })
 }
 
-/** Returns the contents with those own keys, and with a label for each item whose name is in use. */
-export function* besideNewItems({ keys, parents }: Contents, merge: Merge): Sliced<Contents> {
-  const { tree, queues, sha256, isResumed } = merge
-  const labelled = (number: string) => `item-${number}-0000-${sha256.slice(0, 12)}-${number}`
-  const renamed = new Set<string>()
-  for (const { path, value } of keys) {
-    yield 1
-    if (!isUnlabelledItem(path)) continue
-    const [, queue = '', , , number = ''] = itemPath.exec(path) ?? []
-    const present = tree.get(path)
-    const isOwn = present === undefined || (isResumed && Buffer.compare(present.value, value) === 0)
-    // A consumer keeps the name of an item that an operator has removed.
-    const isHeld = !isResumed && tree.has(`${queue}/taken/item-${number}`)
-    const wasRenamed = tree.has(`${queue}/taken/${labelled(number)}`)
-    if (!isOwn || isHeld || wasRenamed) renamed.add(queue + number)
-  }
-  function* merged(all: readonly SavedKey[]): Sliced<SavedKey[]> {
-    const result: SavedKey[] = []
-    for (const key of all) {
-      const [, queue = '', folder, label, number = '', rest = ''] = itemPath.exec(key.path) ?? []
-      const isRenamed = label === undefined && renamed.has(queue + number)
-      const path = `${queue}/${folder}/${labelled(number)}${rest}`
-      result.push(isRenamed ? { ...key, path } : (queues.get(key.path) ?? key))
-      yield 1
+/** @throws Failure if an item would run twice */
+export async function planQueues(restoring: Restoring, isResumed: boolean): Promise<QueuePlan> {
+  const { peer, backup, mayReplace, signal, subtree = rootPath } = restoring
+  const imports = await inTurns(importsOf(backup.queues ?? []), signal)
+  const receipt = receiptIn(restoring)
+  const isOwn = receipt.sha256 === backup.sha256
+  const goesOn = isResumed && isOwn && receipt.subtree === subtree
+  const done = goesOn && (receipt.mayReplace || !mayReplace) ? (receipt.done ?? 0) : 0
+  if (done === 0 && !mayReplace) {
+    const isImported = ({ path }: SavedQueue) =>
+      isOwn && isWithin(path, receipt.subtree ?? rootPath)
+    const path = imports.find(isImported)?.path ?? (await inTurns(firstKept(restoring), signal))
+    if (path !== undefined) {
+      throw refusal(
+        `${path} has or had items of this backup, which would run twice; to replace its items, pass --replace`,
+      )
     }
-    return result
   }
-  return { keys: yield* merged(keys), ...(parents && { parents: yield* merged(parents) }) }
+  const cleared = done === 0 ? replacedQueues(restoring) : []
+  let bytes = await inTurns(bytesOf(imports.slice(done)), signal)
+  if (imports.length > 0) bytes += receiptBytes + subtree.length
+  for (const queue of portOf(peer).all()) bytes += queue.bytes
+  for (const queue of cleared) bytes -= queue.bytes - (queue.isPaused ? queue.baseBytes : 0)
+  const losses = cleared.flatMap(({ path, items, schedules }) => {
+    const ofSchedules = schedules.size > 0 ? ` and ${counted(schedules.size, 'schedule')}` : ''
+    const text = `${counted(items.size, 'item')}${ofSchedules} of ${path}`
+    return items.size + schedules.size > 0 ? [text] : []
+  })
+  if (losses.length > 20) losses.push(`those of ${counted(losses.splice(19).length, 'more queue')}`)
+  return { imports, done, bytes, loss: losses.length ? `delete ${losses.join(', ')}` : undefined }
+}
+
+export async function dropReceipt({ peer, ask }: Restoring, plan: QueuePlan): Promise<void> {
+  if (plan.done === 0 && plan.imports.length > 0 && peer.state.local.get(queueReceipt))
+    await ask((options) => peer.state.delete(queueReceipt, options))
+}
+
+/** With `--replace`, deletes the items and the schedules. A pause stays until `importQueues` ends. */
+export async function clearQueues(restoring: Restoring, { done }: QueuePlan): Promise<void> {
+  for (const { path, schedules } of done === 0 ? replacedQueues(restoring) : []) {
+    const ids = [...schedules.keys()]
+    while (ids.length > 0)
+      await submit(restoring, path, { type: 'delete-schedules', ids: ids.splice(0, maxQueueBatch) })
+    await submit(restoring, path, { type: 'clear' })
+  }
+}
+
+export async function importQueues(restoring: Restoring, plan: QueuePlan): Promise<void> {
+  const { backup, mayReplace, progress, subtree = rootPath } = restoring
+  for (const [i, { path, ...parts }] of plan.imports.entries()) {
+    if (i < plan.done) continue
+    const receipt: Receipt = { sha256: backup.sha256, subtree, mayReplace, done: i + 1 }
+    const value = Buffer.from(JSON.stringify(receipt))
+    const steps = [{ type: 'set', path: queueReceipt, value } as const]
+    await submit(restoring, path, importOf({ ...parts, steps }))
+    progress('Restoring queues', i + 1, plan.imports.length)
+  }
+  const paused = new Set(plan.imports.filter((one) => one.isPaused).map(({ path }) => path))
+  for (const { path, isPaused } of replacedQueues(restoring)) {
+    if (isPaused && !paused.has(path))
+      await submit(restoring, path, { type: 'pause', isPaused: false })
+  }
+}
+
+function portOf({ jobs }: Peer): NonNullable<Peer['jobs']['queues']> {
+  return jobs.queues as NonNullable<typeof jobs.queues>
+}
+
+function submit({ peer, ask }: Restoring, path: string, action: QueueAction): Promise<unknown> {
+  return ask((options) => portOf(peer).submit(path, action, options))
+}
+
+function replacedQueues({ peer, mayReplace, subtree = rootPath }: Restoring): StoredQueue[] {
+  const all = mayReplace ? [...portOf(peer).all()] : []
+  return all.filter(({ path, hasData }) => hasData && isWithin(path, subtree))
+}
+
+function receiptIn({ peer }: Restoring): Receipt {
+  try {
+    return {
+      ...JSON.parse(Buffer.from(peer.state.local.get(queueReceipt)?.value ?? []).toString()),
+    }
+  } catch {
+    return {}
+  }
+}
+
+/** Finds a queue that still has a saved item. In another cluster, an equal one from another time is new. */
+function* firstKept({ peer, backup }: Restoring): Sliced<string | undefined> {
+  const isSameCluster = backup.header?.clusterId === peer.state.cursor.cluster
+  const hashOf = ({ id, time, value }: Item | SavedItem) =>
+    createHash('sha256')
+      .update(`${id} ${isSameCluster || time} `)
+      .update(value)
+      .digest('base64')
+  for (const { path, items } of backup.queues ?? []) {
+    const present = new Set<string>()
+    for (const item of [...(portOf(peer).get(path)?.items.values() ?? [])]) {
+      present.add(hashOf(item))
+      yield 4
+    }
+    for (const item of present.size > 0 ? items : []) {
+      if (item.ifExists === 'fail' && present.has(hashOf(item))) return path
+      yield 4
+    }
+  }
+  return undefined
+}
+
+/** Splits the queues. The pause goes first, and a schedule before its occurrence. */
+function* importsOf(queues: readonly SavedQueue[]): Sliced<SavedQueue[]> {
+  const imports: SavedQueue[] = []
+  const paused = new Set(queues.filter((one) => one.isPaused).map(({ path }) => path))
+  for (const { path, schedules, items } of queues) {
+    const none = { path, isPaused: false, schedules: [], items: [] }
+    if (paused.delete(path)) imports.push({ ...none, isPaused: true })
+    for (const part of yield* partsOf(schedules)) imports.push({ ...none, schedules: part })
+    for (const part of yield* partsOf(items)) imports.push({ ...none, items: part })
+  }
+  return imports
+}
+
+function* partsOf<T extends { value: Uint8Array }>(all: readonly T[]): Sliced<T[][]> {
+  const parts: T[][] = []
+  let bytes = Number.POSITIVE_INFINITY
+  for (const one of all) {
+    // This allows for an id, a group and an error, and keeps a part below `maxQueueBatch`.
+    const size = one.value.length + 2_048
+    bytes += size
+    if (bytes > targetImportBytes) {
+      parts.push([])
+      bytes = size
+    }
+    parts.at(-1)?.push(one)
+    yield 1
+  }
+  return parts
+}
+
+function* bytesOf(imports: readonly SavedQueue[]): Sliced<number> {
+  const shared = new Map<string, number>()
+  let bytes = 0
+  for (const { path, schedules, items } of imports) {
+    shared.set(path, queueBytes + 2 * path.length)
+    for (const schedule of schedules) bytes += bytesOfSchedule(schedule)
+    for (const item of items) {
+      bytes += bytesOfContent(item) + bytesOfError(item.error)
+      if (item.group !== undefined) shared.set(`${path}/${item.group}`, bytesOfGroup(item.group))
+    }
+    yield schedules.length + items.length
+  }
+  return shared.values().reduce((sum, more) => sum + more, bytes)
 }

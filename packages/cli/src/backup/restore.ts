@@ -20,37 +20,39 @@ import { counted } from '../terminal/text.ts'
 import { createAncestors, raiseAncestorCounters } from './ancestors.ts'
 import { asWholeNode } from './batches.ts'
 import type { Contents } from './contents.ts'
-import type { Header } from './format.ts'
 import { lossOfKeysOnly, oldBackupWarning } from './losses.ts'
 import { markerValue, restoreMarker, restoreOwner } from './markers.ts'
-import { isPause, neededBytes, planRestore, refusal, replacementOf, type Target } from './plan.ts'
-import { besideNewItems, isOfRunningRecipe, isUnlabelledItem, queueKeysOf } from './queues.ts'
+import {
+  isOfRunningRecipe,
+  neededBytes,
+  planRestore,
+  refusal,
+  replacementOf,
+  type Target,
+} from './plan.ts'
+import {
+  clearQueues,
+  convertQueues,
+  dropReceipt,
+  importQueues,
+  planQueues,
+  type QueuePlan,
+} from './queues.ts'
 import { safeCounters } from './safe-counters.ts'
 import { confine, isWithin, splitAncestors } from './scope.ts'
 import { countersFor } from './tokens.ts'
-import { filtered, inTurns } from './turns.ts'
+import { inTurns } from './turns.ts'
 import {
   accessTo,
   deleteKeys,
   type OnKept,
   operate,
+  type Restoring,
   raiseCounters,
   type Writer,
   writeKeys,
   writeNodes,
 } from './writing.ts'
-
-export interface Restoring extends Writer {
-  /** An import has no header. */
-  readonly backup: Contents & { readonly header?: Header; readonly sha256: string }
-  readonly mayReplace: boolean
-  /** Whether to write only keys and values, instead of whole nodes. */
-  readonly isKeysOnly: boolean
-  /** A fencing token that all later ones must exceed. */
-  readonly aboveToken: bigint | undefined
-  /** The only part to check and replace. `backup` must have no other keys but its ancestors. @default '/' */
-  readonly subtree?: string | undefined
-}
 
 /** Whole nodes; keys and then safe counters, for a backup without versions; or only keys. */
 type Method = 'nodes' | 'counters' | 'keys'
@@ -63,7 +65,7 @@ interface Plan {
 }
 
 /** The cluster's keys, as far as they do not depend on the method. */
-type Found = Required<Pick<Target, 'keys' | 'subtree' | 'keptBytes'>>
+type Found = Required<Pick<Target, 'keys' | 'subtree' | 'keptBytes' | 'queueBytes'>>
 
 /** How many sessions one restore may use. A stall of the cluster or of this process can end one. */
 const maxSessions = 3
@@ -90,7 +92,7 @@ function noteKept({ backup }: Restoring, kept: Set<string>): OnKept {
         `a client has written ${path} meanwhile; stop that client`,
       )
     }
-    if (!isOfRunningRecipe(path) || isUnlabelledItem(path)) kept.add(path)
+    if (!isOfRunningRecipe(path)) kept.add(path)
   }
 }
 
@@ -100,9 +102,9 @@ async function inSessions(restoring: Restoring, onKept?: OnKept): Promise<string
     let session: AbortSignal | undefined
     try {
       session = await excludeOthers(restoring)
-      const { confined, plan } = await begin(restoring, session)
+      const { confined, plan, queues } = await begin(restoring, session)
       hasWritten = true
-      await write(whileHeld(confined, session), plan, onKept)
+      await write(whileHeld(confined, session), plan, queues, onKept)
       return warningOf(restoring.backup, plan)
     } catch (error) {
       const mayResume = session?.aborted && sessions < maxSessions && !restoring.signal?.aborted
@@ -135,33 +137,37 @@ function whileHeld(restoring: Restoring, session: AbortSignal): Restoring {
 async function begin(
   restoring: Restoring,
   session: AbortSignal,
-): Promise<{ confined: Restoring; plan: Plan }> {
+): Promise<{ confined: Restoring; plan: Plan; queues: QueuePlan }> {
   const { peer, backup, ask, signal, mayReplace, subtree = rootPath } = restoring
   await ask((options) => peer.state.sync(options))
   // Listing a large replica takes longer than a request may.
   const listing = AbortSignal.any([session, signal ?? session])
+  await convertQueues(restoring, listing)
   const { keys, cursor } = await readSubtree(peer, '/', { signal: listing })
   const { records } = accessTo(peer).view.state.replica
   const { contents, keptBytes } = await inTurns(confine(backup, subtree, { keys, records }), signal)
   const confined = { ...restoring, backup: { ...backup, ...contents } }
-  const found = { keys, subtree, keptBytes }
+  const marker = peer.state.local.get(restoreMarker)?.value ?? []
+  const queues = await planQueues(restoring, markerOf(restoring).equals(Buffer.from(marker)))
+  const found = { keys, subtree, keptBytes, queueBytes: queues.bytes }
   const plan = await prepare(confined, found)
   const loss = mayReplace ? await inTurns(replacementOf(contents, found), signal) : undefined
-  if (loss !== undefined) restoring.announce?.(`--replace is about to ${loss}`)
+  const losses = [loss, queues.loss].filter((one) => one !== undefined).join(', and ')
+  if (losses !== '') restoring.announce?.(`--replace is about to ${losses}`)
   if (!mayReplace) await ask((options) => peer.features.enable('restore-keeps-keys', options))
   // Tokens rise first, so that no holder ever sees restored data with a token from before.
   await raiseTokens(confined, cursor)
-  return { confined, plan }
+  return { confined, plan, queues }
+}
+
+function markerOf({ backup, subtree = rootPath }: Restoring): Buffer {
+  return Buffer.from(markerValue(backup.sha256, subtree))
 }
 
 function unfinished(error: unknown): Failure {
   const { exitCode, message } = failureOf(error)
   const text = `the restore is unfinished: ${message}. Run the same command again to finish it`
   return new Failure(exitCode || exitCodes.failed, text)
-}
-
-function merges({ backup, mayReplace }: Restoring): boolean {
-  return !mayReplace && backup.header !== undefined
 }
 
 function isOld({ header }: Restoring['backup']): boolean {
@@ -175,7 +181,7 @@ async function prepare(restoring: Restoring, found: Found): Promise<Plan> {
   const targetFor = (method: Method) => ({
     ...found,
     mayReplace,
-    merges: merges(restoring),
+    merges: !mayReplace && backup.header !== undefined,
     maxStoreBytes: view.settings.limits.storeBytes,
     hasRecords:
       view.state.replica.records.areKept ||
@@ -247,23 +253,23 @@ async function raiseTokens(restoring: Restoring, cursor: Cursor): Promise<void> 
 async function write(
   restoring: Restoring,
   { method, obsolete }: Plan,
+  queues: QueuePlan,
   onKept?: OnKept,
 ): Promise<void> {
   const { peer, backup, ask, subtree = rootPath } = restoring
-  const marker = Buffer.from(markerValue(backup.sha256, subtree))
-  const isResumed = marker.equals(peer.state.local.get(restoreMarker)?.value ?? Buffer.alloc(0))
-  await ask((options) => peer.state.set(restoreMarker, marker, options))
-  const pauses = await inTurns(filtered(obsolete, isPause), restoring.signal)
-  const others = filtered(obsolete, (path) => !isPause(path))
-  await deleteKeys(restoring, await inTurns(others, restoring.signal))
+  // An earlier receipt goes before the marker is set, or a resumed restore would take it for its own.
+  await dropReceipt(restoring, queues)
+  await ask((options) => peer.state.set(restoreMarker, markerOf(restoring), options))
+  await clearQueues(restoring, queues)
+  await deleteKeys(restoring, obsolete)
   const { ancestors, own } = await inTurns(splitAncestors(backup, subtree), restoring.signal)
-  const contents = async () => (merges(restoring) ? await merged(restoring, own, isResumed) : own)
   if (method === 'nodes') {
     await createAncestors(restoring, ancestors)
-    await writeNodes(restoring, await contents(), onKept)
+    await writeNodes(restoring, own, onKept)
     await raiseAncestorCounters(restoring, ancestors)
+    // Items go last, because their handlers may need the keys.
+    await importQueues(restoring, queues)
     // An ordinary deletion would change the restored Stat of the root.
-    for (const path of pauses) await operate(restoring, { deleted: [path] })
     return await operate(restoring, { deleted: [restoreMarker, restoreOwner] })
   }
   const keysAbove = ancestors.filter(({ version }) => version !== 0)
@@ -271,7 +277,7 @@ async function write(
     restoring,
     keysAbove.map(({ record: _record, ...key }) => key),
   )
-  await writeKeys(restoring, (await contents()).keys, onKept)
+  await writeKeys(restoring, own.keys, onKept)
   if (method === 'counters') {
     const counters = safeCounters(backup.keys, backup.header?.revision ?? 0)
     const all = await inTurns(counters, restoring.signal)
@@ -280,22 +286,8 @@ async function write(
       all.filter(({ path }) => isWithin(path, subtree)),
     )
   }
-  await deleteKeys(restoring, pauses)
+  await importQueues(restoring, queues)
   await ask((options) => peer.state.delete(restoreMarker, options))
-}
-
-/** Reserves the numbers of the saved items, and then gives way to the items that were put before. */
-async function merged(restoring: Restoring, own: Contents, isResumed: boolean): Promise<Contents> {
-  const { peer, backup, signal } = restoring
-  const queues = await inTurns(queueKeysOf(own.keys), signal)
-  if (queues.size === 0) return own
-  const keys = [...queues.values()].map(({ record: _record, ...key }) => key)
-  await writeNodes({ ...restoring, progress: () => {} }, { keys }, () => {})
-  const { tree } = accessTo(peer).view.state
-  return await inTurns(
-    besideNewItems(own, { tree, queues, sha256: backup.sha256, isResumed }),
-    signal,
-  )
 }
 
 function warningOf(backup: Restoring['backup'], { method, reason }: Plan): string | undefined {

@@ -17,9 +17,13 @@ export function isAbove(path: string, subtree: string): boolean {
 }
 
 /** The nodes of a subtree, and those above it. */
-export function selectSubtree({ keys, parents }: Contents, subtree: string): Contents {
+export function selectSubtree({ keys, parents, queues = [] }: Contents, subtree: string): Contents {
   const isSelected = ({ path }: SavedKey) => isWithin(path, subtree) || isAbove(path, subtree)
-  return { keys: keys.filter(isSelected), ...(parents && { parents: parents.filter(isSelected) }) }
+  return {
+    keys: keys.filter(isSelected),
+    ...(parents && { parents: parents.filter(isSelected) }),
+    queues: queues.filter(({ path }) => isWithin(path, subtree)),
+  }
 }
 
 /** Separates the nodes above the subtree from the others. */

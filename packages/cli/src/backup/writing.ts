@@ -12,6 +12,7 @@ import {
 import { hasCode } from '../failure.ts'
 import { asWholeNode, batchesOf, inWritingOrder } from './batches.ts'
 import type { Contents, SavedKey } from './contents.ts'
+import type { Header } from './format.ts'
 import { inTurns } from './turns.ts'
 
 type AbortOptions = { readonly signal: AbortSignal }
@@ -25,6 +26,18 @@ export interface Writer {
   readonly announce?: ((text: string) => void) | undefined
   /** Ends the work that needs no answer from the cluster, and so has no time limit. */
   readonly signal?: AbortSignal | undefined
+}
+
+export interface Restoring extends Writer {
+  /** An import has no header. */
+  readonly backup: Contents & { readonly header?: Header; readonly sha256: string }
+  readonly mayReplace: boolean
+  /** Whether to write only keys and values, instead of whole nodes. */
+  readonly isKeysOnly: boolean
+  /** A fencing token that all later ones must exceed. */
+  readonly aboveToken: bigint | undefined
+  /** The only part to check and replace. `backup` must have no other keys but its ancestors. @default '/' */
+  readonly subtree?: string | undefined
 }
 
 /** How much is in flight at once. More would delay the application's own writes. */

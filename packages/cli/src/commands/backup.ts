@@ -7,10 +7,11 @@ import { pipe } from 'it-pipe'
 import { parseSubtree, parseToken } from '../arguments.ts'
 import { capture } from '../backup/capture.ts'
 import { isDescriptor, writeAtomically } from '../backup/file.ts'
-import { type Backup, decodeBackup, encodeBackup, type Header } from '../backup/format.ts'
+import { type Backup, countsOf, decodeBackup, encodeBackup, type Header } from '../backup/format.ts'
 import { oldBackupWarning } from '../backup/losses.ts'
 import { restoreMarker } from '../backup/markers.ts'
 import { moveAside } from '../backup/other-cluster.ts'
+import { withoutQueueKeys } from '../backup/queues.ts'
 import { restore } from '../backup/restore.ts'
 import { isWithin, selectSubtree } from '../backup/scope.ts'
 import { findSource } from '../backup/source.ts'
@@ -30,7 +31,7 @@ interface RestoreFlags {
 export function addBackupCommands(program: Command, context: CommandContext): void {
   program
     .command('backup')
-    .description('save all keys but the ephemeral ones, as of one revision')
+    .description('save all queues, and all keys but the ephemeral ones, as of one revision')
     .argument('<file>', 'the file to write, or - for stdout')
     .addHelpText(
       'after',
@@ -41,7 +42,7 @@ export function addBackupCommands(program: Command, context: CommandContext): vo
     .command('restore')
     .description('write a backup to a running cluster, and raise its fencing tokens')
     .argument('<file>', 'the file to read, or - for stdin')
-    .option('--replace', 'replace the keys of a cluster that is not empty')
+    .option('--replace', 'replace the keys and queues of a cluster that is not empty')
     .option('--subtree <path>', 'check, write and replace only this part', parseSubtree)
     .option('--keys-only', "restore no versions, nor ZooKeeper's ACLs, Stat and counters")
     .option('--check', 'only check the file; needs no cluster')
@@ -53,8 +54,9 @@ export function addBackupCommands(program: Command, context: CommandContext): vo
     .action((file: string, flags: RestoreFlags) => restoreFrom(context, file, flags))
 }
 
-function describe({ keys, cluster, revision, createdAt }: Header): string {
-  return `${counted(keys, 'key')} of cluster ${cluster} (revision ${revision}, ${createdAt})`
+function describe({ keys, queues, items = 0, cluster, revision, createdAt }: Header): string {
+  const ofQueues = queues ? ` and ${counted(queues, 'queue')} with ${counted(items, 'item')}` : ''
+  return `${counted(keys, 'key')}${ofQueues} of cluster ${cluster} (revision ${revision}, ${createdAt})`
 }
 
 async function backUp(context: CommandContext, file: string): Promise<void> {
@@ -71,7 +73,7 @@ async function backUp(context: CommandContext, file: string): Promise<void> {
     const text = `a restore is unfinished; finish it, or delete ${restoreMarker} to accept the keys as they are`
     throw new Failure(exitCodes.refused, text)
   }
-  const { keys, parents } = capture(replica)
+  const { keys, parents, queues = [] } = capture(replica)
   const { cluster } = peer.inspect()
   const header: Header = {
     cluster: cluster.name,
@@ -83,6 +85,7 @@ async function backUp(context: CommandContext, file: string): Promise<void> {
     keys: keys.length,
     hasVersions: true,
     ...(parents && { parents: parents.length }),
+    ...countsOf(queues),
   }
   const keepOther = async (target: string) => {
     const aside = await moveAside(target, header.clusterId)
@@ -98,7 +101,7 @@ async function backUp(context: CommandContext, file: string): Promise<void> {
         yield key
       }
     },
-    (source) => encodeBackup(header, source),
+    (source) => encodeBackup(header, source, queues),
     (chunks) =>
       isStdout ? toStdout(context, chunks) : writeAtomically(file, chunks, signal, keepOther),
   ).catch((error) => {
@@ -118,12 +121,14 @@ async function toStdout(
 }
 
 function partOf(backup: Backup, subtree: string): Backup {
-  if (subtree === '/') return backup
-  const contents = selectSubtree(backup, subtree)
+  const contents = selectSubtree(withoutQueueKeys(backup), subtree)
   const keys = contents.keys.filter(({ path }) => isWithin(path, subtree)).length
+  const counts = countsOf(contents.queues ?? [])
   // With --replace, a mistyped path would otherwise empty a subtree.
-  if (keys === 0) throw new Failure(exitCodes.notFound, `the backup has no key in ${subtree}`)
-  return { ...backup, ...contents, header: { ...backup.header, keys } }
+  if (keys === 0 && !counts.queues && subtree !== '/')
+    throw new Failure(exitCodes.notFound, `the backup has no key in ${subtree}`)
+  const { queues: _queues, schedules: _schedules, items: _items, ...header } = backup.header
+  return { ...backup, ...contents, header: { ...header, keys, ...counts } }
 }
 
 async function restoreFrom(
@@ -155,7 +160,7 @@ async function restoreFrom(
   })
   if (warning !== undefined) output.note(`Warning: ${warning}`)
   const { epoch, revision } = peer.state.cursor
-  await output.result({ keys: header.keys, epoch, revision, warning }, () => [
+  await output.result({ keys: header.keys, items: header.items, epoch, revision, warning }, () => [
     `Restored ${describe(header)}`,
   ])
 }
