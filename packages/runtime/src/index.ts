@@ -67,6 +67,7 @@ export { syncDirectory, syncFile } from './storage/sync-file.ts'
 export {
   clearTimeout,
   dateNow,
+  nextTurn,
   performanceNow,
   queueMicrotask,
   setTimeout,

@@ -35,6 +35,7 @@ export async function openSocketPorts(checked: PortsOptions): Promise<RuntimePor
   if (disk?.cut !== undefined) warn('storage')(new Error(disk.cut))
   let ports: SocketPorts | undefined
   try {
+    if (disk?.stored !== undefined) await options.preload?.(disk.stored)
     const bindOwn = () => bind(setup, options.listen.host, disk?.privateKey)
     const bound = await takeOver(bindOwn, Math.max(waitMs, minBindWaitMs))
     const isListedOnHost = list?.kind === 'host'

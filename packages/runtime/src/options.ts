@@ -7,6 +7,7 @@ import {
   type PeerId,
   parseAddress,
   type Secrets,
+  type Stored,
   type TransportName,
 } from '@quorate/kernel'
 import type { KubernetesOptions } from './kubernetes/options.ts'
@@ -96,6 +97,8 @@ export interface PortsOptions {
     | undefined
   /** @internal Whether ports on a LAN report a damaged directory as `damage`, instead of throwing. */
   readonly toleratesDamage?: boolean
+  /** @internal Runs before the sockets are bound, because a bound peer that waits refuses links. */
+  readonly preload?: (stored: Stored) => Promise<void>
   /** Whether to provide the `gossip` port (pubsub). @default true */
   readonly gossip?: boolean
   /**

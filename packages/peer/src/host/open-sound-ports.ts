@@ -1,17 +1,25 @@
 /** Opens a peer's ports. On a LAN, it replaces a damaged directory if a leader answers in time. */
-import { type ClusterOptions, Host } from '@quorate/cluster'
-import { safetyPeriodOf } from '@quorate/kernel'
-import { openPorts, type PortsOptions, type RuntimePorts } from '@quorate/runtime'
+import { type ClusterOptions, Host, limitsOf } from '@quorate/cluster'
+import { type Stored, safetyPeriodOf } from '@quorate/kernel'
+import { preload } from '@quorate/replicated-state'
+import {
+  nextTurn,
+  openPorts,
+  type PortsOptions,
+  performanceNow,
+  type RuntimePorts,
+} from '@quorate/runtime'
 
 /** After a power cut, the others need one safety period at most to elect a leader. */
 const searchPeriods = 2
+const loadSliceMs = 10
 
 type Options = PortsOptions &
   Pick<ClusterOptions, 'timing'> & { readonly name?: string | undefined }
 
 /** @throws as `openPorts`. Without an answer, a damaged directory is left as it is. */
 export async function openSoundPorts(options: Options): Promise<RuntimePorts> {
-  const ports = await openPorts({ ...options, toleratesDamage: true })
+  const ports = await openPorts({ ...options, toleratesDamage: true, preload: loadInSlices })
   if (ports.damage === undefined) return ports
   const { cluster, timing, transport, name = ports.id.slice(-6) } = options
   const { clock, damage } = ports
@@ -38,5 +46,15 @@ export async function openSoundPorts(options: Options): Promise<RuntimePorts> {
   } catch (error) {
     await ports.close()
     throw error
+  }
+}
+
+/** Rebuilds the stored state while the event loop keeps running. */
+async function loadInSlices(stored: Stored): Promise<void> {
+  let pauseAt = 0
+  for (const _ of preload(stored, { limitsOf })) {
+    if (performanceNow() < pauseAt) continue
+    await nextTurn()
+    pauseAt = performanceNow() + loadSliceMs
   }
 }

@@ -15,20 +15,18 @@ import {
   entryOverheadBytes,
   keysPerTurn,
   type LimitsOf,
-  maxHistoryBatches,
-  maxReemittedBytes,
   maxReplayedEntries,
   targetPartBytes,
 } from '../limits.ts'
 import type { Outbox } from '../outbox.ts'
-import { decodeSnapshot } from '../snapshot/reader.ts'
 import { Rope } from '../snapshot/rope.ts'
-import { SnapshotStorage, storedSnapshot } from '../snapshot/storage.ts'
+import { SnapshotStorage } from '../snapshot/storage.ts'
 import { SnapshotWriter } from '../snapshot/writer.ts'
-import { decodeEntry, encodeEntry } from '../wire/entry-codec.ts'
+import { encodeEntry } from '../wire/entry-codec.ts'
 import { type Entry, nowhere, type Position } from './entry.ts'
-import { Log } from './log.ts'
+import type { Log } from './log.ts'
 import { Persistence } from './persistence.ts'
+import { restore } from './restart.ts'
 
 /** When applied entries are dropped from the log. */
 export interface Compaction {
@@ -76,7 +74,7 @@ export interface StoreOptions {
 }
 
 export class Store {
-  readonly log = new Log()
+  readonly log: Log
   readonly persistence: Persistence
   readonly #outbox: Outbox
   readonly #onSessionEvent: (event: SessionEvent) => void
@@ -86,11 +84,11 @@ export class Store {
   /** Derives a replica's limits from its configuration. */
   readonly limitsOf: LimitsOf | undefined
   #replica: Replica
-  #commitIndex = 0
+  #commitIndex: number
   #snapshotStorage: SnapshotStorage
   #followerSnapshot: EncodedSnapshot | undefined
   #pendingSnapshot: PendingSnapshot | undefined
-  #storedSnapshotBytes = 0
+  #storedSnapshotBytes: number
   /** The next entry, if it is being applied in slices. */
   #sliced: Sliced<ChangeBatch | undefined> | undefined
   /** Whether committed entries wait for `work`, because one turn's share of keys is used up. */
@@ -104,8 +102,11 @@ export class Store {
     this.#compaction = compaction
     this.#isDurable = isDurable
     this.limitsOf = limitsOf
-    this.#replica = new Replica(nowhere, limitsOf)
-    if (restored !== undefined) this.#restore(restored)
+    const { log, replica, snapshotBytes } = restore(restored, options)
+    this.log = log
+    this.#replica = replica
+    this.#commitIndex = replica.last.index
+    this.#storedSnapshotBytes = snapshotBytes
     this.persistence = new Persistence(outbox, this.log.last.index)
     this.#snapshotStorage = new SnapshotStorage(this.persistence, restored)
     if (restored !== undefined) this.#cutStoredLog(restored)
@@ -430,19 +431,6 @@ export class Store {
     return low
   }
 
-  #restore({ values, entries, firstIndex }: Stored): void {
-    const parts = storedSnapshot(values)
-    if (parts !== undefined) {
-      const replica = decodeSnapshot(parts, this.limitsOf)
-      assert(replica !== undefined, 'a stored snapshot can be read')
-      this.#replica = replica
-      this.#commitIndex = replica.last.index
-      this.#storedSnapshotBytes = new Rope(parts).length
-    }
-    this.log.reset(this.#replica.last, this.#replica.configuration, this.#replica.terms)
-    this.#restoreEntries(entries, firstIndex)
-  }
-
   /**
    * A crash may keep a snapshot but lose the compaction record that follows it. The stored entries
    * below the snapshot must then be dropped. Otherwise new entries would follow a gap, or follow
@@ -451,54 +439,6 @@ export class Store {
   #cutStoredLog({ firstIndex }: Stored): void {
     const { index } = this.log.base
     if (firstIndex <= index) this.persistence.add({ type: 'compact', upTo: index })
-  }
-
-  /** Restores the stored entries that continue the snapshot. The snapshot covers the others. */
-  #restoreEntries(entries: readonly Uint8Array[], firstIndex: number): void {
-    const { last } = this.#replica
-    const lastSilentIndex = firstIndex + this.#countSilentlyReplayed(entries) - 1
-    for (let i = 0; i < entries.length; i++) {
-      const bytes = entries[i] as Uint8Array
-      // An empty entry marks where the log was cut off; see `install`.
-      if (bytes.length === 0) return
-      const index = firstIndex + i
-      if (index < last.index) continue
-      const encoded = decodeEntry(bytes)
-      assert(encoded !== undefined, 'a stored entry can be read')
-      if (index === last.index) {
-        assert(encoded.entry.term === last.term, 'the stored log continues the stored snapshot')
-        continue
-      }
-      assert(index === this.log.last.index + 1, 'stored entries are consecutive')
-      this.log.append(encoded.entry, encoded.bytes)
-      if (encoded.commit >= index) continue
-      this.log.restoredCommit = Math.max(this.log.restoredCommit, encoded.commit)
-      this.#replayTo(Math.min(encoded.commit, lastSilentIndex))
-    }
-  }
-
-  /** How many stored entries precede those whose changes are emitted again. */
-  #countSilentlyReplayed(entries: readonly Uint8Array[]): number {
-    const reemittedEntries = this.#compaction.retoldEntries ?? maxHistoryBatches
-    let count = entries.length
-    let bytes = 0
-    for (; count > 0 && entries.length - count < reemittedEntries; count--) {
-      bytes += (entries[count - 1] as Uint8Array).length
-      if (bytes > maxReemittedBytes) break
-    }
-    return count
-  }
-
-  /**
-   * Applies entries without emitting: no lease or watch exists yet. The entries stay in the log.
-   */
-  #replayTo(index: number): void {
-    while (this.#commitIndex < index) {
-      this.#replica.apply(this.log.entry(++this.#commitIndex) as Entry)
-      this.#replica.takeNews()
-      this.#replica.takeLeaseEvents()
-      this.log.applied(this.#commitIndex)
-    }
   }
 }
 

@@ -1,6 +1,6 @@
 /** How much of its stored log a peer applies at start, before it hears from any leader. */
 import assert from 'node:assert/strict'
-import type { Entry } from '../../src/index.ts'
+import { type Entry, preload } from '../../src/index.ts'
 import { encodeEntry } from '../../src/wire/entry-codec.ts'
 import { Bench } from '../support/harness.ts'
 import { recordsOf, storedAfter } from '../support/stored-records.ts'
@@ -47,6 +47,18 @@ describe('a restart', () => {
     assert.deepEqual([state.appliedIndex, state.commitIndex, state.log.last.index], [17, 17, 22])
     before.append('b', 22, 1, [], 17)
     assert.deepEqual(state.digest(), before.state.digest())
+  })
+
+  it('takes over a state that was rebuilt with a pause after each entry, and only once', () => {
+    const before = following((index) => index - 5)
+    const stored = storedAfter(recordsOf(before))
+    const compaction = { keptEntries: 1e6, keptBytes: 1e9, retoldEntries: 0 }
+    const pauses = [...preload(stored, { limitsOf: undefined, compaction })]
+    assert.equal(pauses.length, 22 + 17)
+    // Without these options, a machine would apply nothing by itself.
+    const [first, second] = [new Bench('a', stored), new Bench('a', stored)]
+    assert.deepEqual(first.state.digest(), restarted(before, 0).state.digest())
+    assert.deepEqual([first.state.commitIndex, second.state.commitIndex], [17, 1])
   })
 
   it('does so without client writes too, using entries that the leader created itself', () => {
