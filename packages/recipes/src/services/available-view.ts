@@ -25,17 +25,18 @@ const changing = [
 ] as const satisfies readonly (keyof PeerEvents)[]
 
 export function availableView(peer: GossipPeer, name: string): View {
+  const instances = () => peer.members.list().flatMap((member) => instancesOf(member, name))
   return {
     name,
     peer,
     list: (data, signal) => list(peer, name, { data, signal }),
     sync: async ({ signal }) => signal?.throwIfAborted(),
-    instances: () => peer.members.list().flatMap((member) => instancesOf(member, name)),
+    instances,
     instance(id) {
       const member = peer.members.get(id.slice(0, id.indexOf('/')))
       return member && instancesOf(member, name).find((instance) => instance.id === id)
     },
-    changes: ({ signal }) => changes(peer, signal),
+    changes: ({ signal }) => changes(peer, instances, signal),
     ended: (signal) => endOfPeer(peer, signal),
   }
 }
@@ -97,8 +98,9 @@ function instancesOf(member: Member, name: string): Instance[] {
 /** Ends when the peer stops. */
 async function* changes(
   peer: GossipPeer,
+  instances: () => Instance[],
   signal: AbortSignal | undefined,
-): AsyncGenerator<unknown, void, undefined> {
+): AsyncGenerator<Instance[], void, undefined> {
   let changed = Promise.withResolvers<void>()
   const wake = () => changed.resolve()
   const over = new AbortController()
@@ -114,7 +116,7 @@ async function* changes(
     // The end wakes the loop like a change. Racing against `end` each time would leak memory.
     while (!isOver) {
       changed = Promise.withResolvers()
-      yield
+      yield instances()
       await changed.promise
     }
     await end

@@ -109,12 +109,11 @@ async function* watch(
   view: View,
   signal: AbortSignal,
 ): AsyncGenerator<Instance[], void, undefined> {
-  let reported: string | undefined
-  for await (const _ of view.changes({ signal })) {
-    const instances = view.instances()
-    const now = JSON.stringify(instances)
-    if (now === reported) continue
-    reported = now
-    yield instances
+  let reported: readonly Instance[] | undefined
+  for await (const instances of view.changes({ signal })) {
+    const isAsLong = instances.length === reported?.length
+    if (isAsLong && JSON.stringify(instances) === JSON.stringify(reported)) continue
+    reported = instances
+    yield instances.map((instance) => ({ ...instance, peer: { ...instance.peer } }))
   }
 }

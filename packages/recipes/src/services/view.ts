@@ -36,8 +36,8 @@ export interface View {
   readonly instance: (id: string) => Instance | undefined
   /** Changes whenever an instance is listed or unlisted. Set if the view can tell that cheaply. */
   readonly version?: () => string
-  /** Yields once at the start, and then whenever `instances` may have changed. */
-  readonly changes: (options: AbortOptions) => AsyncGenerator<unknown, void, undefined>
+  /** Yields `instances` at the start, and whenever they may have changed. The lists may share objects. */
+  readonly changes: (options: AbortOptions) => AsyncGenerator<readonly Instance[], void, undefined>
   /** Resolves when the peer has stopped; rejects with the reason of `signal`. */
   readonly ended: (signal: AbortSignal) => Promise<void>
 }

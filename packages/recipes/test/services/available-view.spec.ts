@@ -33,7 +33,11 @@ describe('the available view', () => {
     const counted = { reactions: 0 }
     const events = new EventEmitter()
     const state = { watch: () => watchOf(counted) }
-    const peer = Object.assign(events, { id: 'me', state }) as unknown as GossipPeer
+    const peer = Object.assign(events, {
+      id: 'me',
+      state,
+      members: { list: () => [] },
+    }) as unknown as GossipPeer
     const changes = availableView(peer, 'api').changes({})
     let reported = 0
     const watched = (async () => {
