@@ -48,8 +48,12 @@ function refuseCallback(argument: unknown): void {
   requireRule('callback', argument, typeof argument !== 'function', rule)
 }
 
-/** Requires a non-empty string. `recipePath` turns any such name into a valid path. */
+const maxNameLength = 10_000_000
+
+/** Requires a non-empty string of bounded length. `recipePath` turns any such name into a valid path. */
 export function checkName(name: string): string {
   requireRule('name', name, typeof name === 'string' && name !== '', 'a non-empty string')
+  const rule = `at most ${maxNameLength} (use an id or a hash as the name)`
+  requireRule('name.length', name.length, name.length <= maxNameLength, rule)
   return name
 }

@@ -1,15 +1,21 @@
 /** The folders in which the caller of a lock queues: one for each name, or two for a long name. */
+import { requireRule } from '@quorate/peer/stateless'
 import type { RecipeState } from '../arguments.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { longestKey, recipePath, shortPath } from '../names/recipe-keys.ts'
 import type { Folders } from './wait-queue.ts'
+
+const maxNames = 512
 
 /**
  * All callers of a long name meet at its short path, whatever the limit is or becomes. If the
  * name's own path fits the limit they take that too, from which the tools read the whole name.
  */
 export function lockFolders(state: RecipeState, names: readonly string[]): Folders {
-  const paths = [...new Set(names)].map((name) => ({
+  const distinct = new Set(names)
+  const rule = `at most limits.transactionSteps, which is never above ${maxNames} (lock fewer at once)`
+  requireRule('names.length', distinct.size, distinct.size <= maxNames, rule)
+  const paths = [...distinct].map((name) => ({
     own: recipePath('locks', name),
     short: shortPath('locks', name),
   }))

@@ -52,7 +52,9 @@ const defaultPathBytes = 1_024
 /** Returns the key or folder of the recipe with this name. */
 export function recipePath(kind: RecipeKind, name: string): string {
   checkName(name)
-  const plain = flatKinds.includes(kind) ? name.replace(/[%/]/g, encodeURIComponent) : name
+  // A longer name is no valid path anyway, and escaping it would take seconds.
+  const start = name.slice(0, maxPathBytes)
+  const plain = flatKinds.includes(kind) ? start.replace(/[%/]/g, encodeURIComponent) : start
   const path = `/recipes/${kind}/${plain}`
   return isValid(longestKey(kind, path)) ? path : `/recipes/escaped/${kind}/${segmentOf(name)}`
 }

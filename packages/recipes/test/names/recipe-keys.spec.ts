@@ -102,6 +102,39 @@ describe('the key of a recipe', function () {
     await settled(cluster, Promise.all([...odd, deep, long, '\ud800'.repeat(800)].map(use)))
   })
 
+  it('exists for a name of 10 million characters, and every recipe refuses a longer one at once', async () => {
+    const [, peer] = await startCluster(1)
+    const longest = '/'.repeat(10_000_000)
+    assert.match(pathOf('queues', longest), /^\/recipes\/escaped\/queues\/(%2F){100}%%[\da-f]{64}$/)
+    const calls = {
+      ...{ lock: [], readWriteLock: [], leaderElection: [], barrier: [], counter: [] },
+      ...{ queue: [], services: [], semaphore: [{ permits: 1 }], doubleBarrier: [{ count: 1 }] },
+      rateLimiter: [{ limit: 1, intervalMs: 1_000 }],
+      shards: [{ count: 1 }],
+      scheduler: [{ schedule: '@daily', run() {} }],
+    }
+    for (const [recipe, rest] of Object.entries(calls)) {
+      const message = /^name.length must be at most 10000000 .*got 20000000$/
+      assert.throws(
+        () => Reflect.get(recipes, recipe)(peer, longest + longest, ...rest),
+        { message },
+        recipe,
+      )
+    }
+  })
+
+  it('is not made for more names than any transaction can lock', async () => {
+    const [cluster, peer] = await startCluster(1)
+    const names = (distinct) => Array.from({ length: 100_000 }, (_, i) => `name-${i % distinct}`)
+    const refusal = {
+      code: 'ERR_QUORATE_OPTION',
+      message: /^names.length must be at most .* 512 .*got 100000$/,
+    }
+    assert.throws(() => recipes.lock(peer, names(100_000)), refusal)
+    recipes.lock(peer, names(512))
+    assert.ok((await settled(cluster, recipes.lock(peer, names(3)).acquire())).isHeld)
+  })
+
   it('of a lock excludes a long name across a change of the limit', async () => {
     const [cluster, peer] = await startCluster(1)
     const name = 'x'.repeat(1_500)
