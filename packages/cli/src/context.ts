@@ -38,6 +38,8 @@ interface Observer {
   readonly requireFound: () => void
 }
 
+type Scoped = { readonly scope?: readonly string[] | undefined }
+
 export class CommandContext {
   readonly output = new Output(process.stdout, process.stderr)
   readonly interrupts = new Interrupts()
@@ -68,9 +70,12 @@ export class CommandContext {
     return peer
   }
 
-  /** Joins the cluster as an observer, which needs a quorum. */
-  async connect(): Promise<Peer> {
-    const peer = await this.find()
+  /**
+   * Joins the cluster as an observer, which needs a quorum. With `scope`, the peer may have only the
+   * key at each path and the first one below it; or, for a final slash, all keys directly below it.
+   */
+  async connect(scope?: readonly string[]): Promise<Peer> {
+    const peer = await this.find({ scope })
     if (!peer.state.session.isHeld) throw noQuorumFailure(peer)
     return peer
   }
@@ -83,8 +88,11 @@ export class CommandContext {
   }
 
   /** Like `connect`, but after the timeout it settles for a cluster that has no quorum. */
-  async find({ isImpatient = false } = {}): Promise<Peer> {
-    const { peer, requireFound } = await this.#observe({ defersLog: false })
+  async find({
+    isImpatient = false,
+    scope,
+  }: Scoped & { isImpatient?: boolean } = {}): Promise<Peer> {
+    const { peer, requireFound } = await this.#observe({ defersLog: false, scope })
     if (!(await join(peer, { ...this.joinOptions, isImpatient }))) requireFound()
     return peer
   }
@@ -122,7 +130,7 @@ export class CommandContext {
   }
 
   /** Starts the observer. `requireFound` throws if it knows no peer of the cluster. */
-  async #observe({ defersLog }: { defersLog: boolean }): Promise<Observer> {
+  async #observe({ defersLog, scope }: Scoped & { defersLog: boolean }): Promise<Observer> {
     const flags = observerFlags(this.#program)
     const problems = new Map<string, string>()
     let waiting = 'waiting for a network'
@@ -144,7 +152,7 @@ export class CommandContext {
       this.start({ ...options, ...own }, signal),
     )
     this.#observer = peer
-    if (defersLog) internalsOf(peer)?.observer.deferLog(true)
+    if (defersLog || scope) internalsOf(peer)?.observer.deferLog(defersLog, scope)
     const requireFound = () => {
       const isFound = membersOf(peer).some((one) => isPresent(one) && one.role !== 'observer')
       if (!isFound) throw noClusterFailure(peer, flags, problems.values())

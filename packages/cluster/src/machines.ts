@@ -4,6 +4,7 @@ import { assert, type PeerId, type Ports, voteValue } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
 import { type GrantLimits, ReplicatedState, type SessionId } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract/cluster.ts'
+import { supports } from './members/feature-support.ts'
 import { firstRevision } from './settings/first-revision.ts'
 import { decodeSettings, limitsOf } from './settings/settings.ts'
 import { digestOfId } from './wire/tags.ts'
@@ -58,6 +59,11 @@ export function createMachines(
       settingsOf: decodeSettings,
       grantLimits,
       mayReplaceSession,
+      // That feature came with the same release as excerpts.
+      maySendExcerpts: () =>
+        membership
+          .members()
+          .every((one) => one.status === 'left' || supports(one, 'restore-keeps-keys')),
       // The nonce is random for each process run, and a run leads a term only once.
       termId: 1 + digestOfId(boot.nonce) * 2 ** 24 + digestOfId(id + boot.nonce),
       groupSize: () => membership.liveCount,

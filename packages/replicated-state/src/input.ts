@@ -29,8 +29,15 @@ export type StateInput =
    * This peer abandoned the cluster it was joining before any entry arrived. It may join another.
    */
   | { readonly type: 'given-up' }
-  /** While its log is deferred, a learner does not register, so no leader sends it the store. */
-  | { readonly type: 'defer-log'; readonly isDeferred: boolean }
+  /**
+   * While its log is deferred, a learner does not register, so no leader sends it the store.
+   * With `scope`, a learner that will never vote asks only for those keys; see `excerptOf`.
+   */
+  | {
+      readonly type: 'defer-log'
+      readonly isDeferred: boolean
+      readonly scope?: readonly string[] | undefined
+    }
   /** Deferred operations stay in the queue. Those that were sent before are still settled. */
   | { readonly type: 'defer-operations'; readonly isDeferred: boolean }
   /** Ends the session here and asks for another: the cluster is gone, or this peer has moved. */

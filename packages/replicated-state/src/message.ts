@@ -64,6 +64,7 @@ export type StateBody =
       readonly offset: number
       readonly total: number
       readonly chunk: Uint8Array
+      readonly isExcerpt?: boolean
     }
   /** The receiver holds the snapshot's first `offset` bytes. */
   | {
@@ -79,6 +80,8 @@ export type StateBody =
       readonly lastIndex: number
       /** The sender receives committed entries by pubsub. */
       readonly listens: boolean
+      /** The sender wants excerpts with these paths, one on each line, instead of the log. */
+      readonly scope?: string
     }
   | {
       readonly type: 'operations'

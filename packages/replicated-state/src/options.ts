@@ -38,6 +38,11 @@ export interface ReplicatedStateOptions extends SessionTimeoutsOptions {
    * @internal
    */
   readonly groupSize?: () => number
+  /**
+   * Whether all peers that may become the leader can send excerpts.
+   * @internal
+   */
+  readonly maySendExcerpts?: (() => boolean) | undefined
   /** Whether the host has a pubsub port. @default false */
   readonly gossip?: boolean
 }

@@ -7,15 +7,17 @@ import {
   stopAll,
   uniqueCluster,
 } from '@quorate/test-support/peers'
+import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
+import { lock } from 'quorate/recipes'
 import { envOf, run, start } from './run.ts'
 
-type Message = { type: string; previousIndex?: number }
+type Message = { type: string; previousIndex?: number; scope?: string }
 type Traffic = { type: string; from: string; to: string; message: Message }
 
 /** The peer's state machine, from the map that all copies of the package share. */
 function machineOf(peer: Peer): { step: (input: Traffic, now: number) => Traffic[] } {
-  return Reflect.get(globalThis, Symbol.for('quorate.nodeAccess')).get(peer).view.state
+  return Reflect.get(globalThis, Symbol.for('quorate.internals')).get(peer).nodes.view.state
 }
 
 describe('The command, with a store that takes long to copy', function () {
@@ -32,7 +34,8 @@ describe('The command, with a store that takes long to copy', function () {
     const { step } = state
     const isCommand = (id: string) => peers.every((one) => one.id !== id)
     state.step = (input, now) => {
-      const isFollow = input.type === 'message' && input.message.type === 'follow'
+      const isFollow =
+        input.type === 'message' && input.message.type === 'follow' && !input.message.scope
       if (isFollow && isCommand(input.from)) copiers.add(input.from)
       return step.call(state, input, now).filter((effect) => {
         if (!isHeldBack || effect.type !== 'send' || !isCommand(effect.to)) return true
@@ -109,12 +112,37 @@ describe('The command, with a store that takes long to copy', function () {
     assert.equal(copiers.size, 0)
   })
 
+  it('sets and deletes a key without asking for the log', async () => {
+    const { revision } = await json('set', '/large/new', 'on')
+    assert.equal((await peer.state.get('/large/new'))?.revision, revision)
+    assert.match((await run(peer, 'delete', '/large')).stderr, /there are keys below it/)
+    await json('delete', '/large/new')
+    assert.equal(await peer.state.get('/large/new'), undefined)
+    assert.equal(copiers.size, 0)
+  })
+
+  it('waits for a lock through a change of leader, and loses it, without asking for the log', async () => {
+    const named = lock(peer, 'cron')
+    const held = await named.acquire()
+    const busy = await run(peer, 'lock', 'cron', '--try', '--', 'true')
+    assert.deepEqual([busy.code, busy.stderr.includes(`held by ${peer.name}`)], [75, true])
+    const script = 'echo token $QUORATE_FENCING_TOKEN >&2; sleep 60'
+    const waiter = start(envOf(peer), ['lock', 'cron', '--', 'sh', '-c', script])
+    await until('the command waits', async () => (await named.queue()).length === 2, 60_000)
+    await (await leaderOf(peers)).transferLeadership()
+    await held.release()
+    await waiter.prints(/token \d+/)
+    await named.forceRelease()
+    const { code, stderr } = await waiter.done
+    assert.equal(code, 76, stderr)
+    assert.ok(BigInt(/token (\d+)/.exec(stderr)[1]) > held.fencingToken)
+    assert.equal(copiers.size, 0)
+  })
+
   it('shows the progress of a copy on stderr', async () => {
-    const removal = start(envOf(peer), ['delete', '/large/0'])
-    await removal.prints(/Copying the store: \d+ of \d+ log entries \(\d+%\)\n/)
+    const release = start(envOf(peer), ['locks', 'release', 'cron', '--yes'])
+    await release.prints(/Copying the store: \d+ of \d+ log entries \(\d+%\)\n/)
     isHeldBack = false
-    const { code, stdout } = await removal.done
-    assert.equal(code, 0)
-    assert.match(stdout, /^Deleted \/large\/0 \(revision \d+\)\n$/)
+    assert.equal((await release.done).code, 4)
   })
 })

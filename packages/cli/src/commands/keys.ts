@@ -120,7 +120,7 @@ async function set(
 ): Promise<void> {
   const isPiped = text === undefined || text === '-'
   const value = isPiped ? await unlessAborted(readStdin(), context.signal) : Buffer.from(text)
-  const peer = await context.connect()
+  const peer = await context.connect([path, `${path}/history`])
   const before = await context.ask(peer, (options) => peer.state.get(path, options))
   // An unset variable leaves no argument, and the stdin of a cron job is empty.
   if (isPiped && value.length === 0 && before !== undefined && before.value.length > 0) {
@@ -165,7 +165,7 @@ function checkValue(
 }
 
 async function remove(context: CommandContext, path: string, flags: Flags): Promise<void> {
-  const peer = await context.connect()
+  const peer = await context.connect([path])
   const { recursive, ifRevision, ifVersion } = flags
   const how = given({ recursive, ifRevision, ifVersion })
   const { revision } = await context.ask(peer, (options) =>

@@ -1,5 +1,6 @@
 /** `lock NAME -- COMMAND…`: runs a command while holding a lock. */
 
+import { recipeScope } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { internalsOf, unlessAborted } from '@quorate/peer/internal'
 import { type Held, lock } from '@quorate/recipes'
@@ -85,7 +86,7 @@ async function runLocked(
   const descriptors = inheritedDescriptors()
   const relay = new SignalRelay(context.interrupts)
   const { QUORATE_SECRET: _, QUORATE_SECOND_SECRET: __, ...withoutSecret } = process.env
-  const peer = await context.connect()
+  const peer = await context.connect(recipeScope(['locks'], name).paths.map((path) => `${path}/`))
   let watchdog = await Watchdog.start(withoutSecret, descriptors)
   const held = await acquire(context, peer, name, flags)
   if (!watchdog.isRunning) watchdog = await Watchdog.start(withoutSecret, descriptors)

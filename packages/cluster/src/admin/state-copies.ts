@@ -154,7 +154,7 @@ export class StateCopies implements Component {
     const key = `${from}/${request.copy}`
     const known = this.#served.get(key)
     if (known !== undefined && known.writer === undefined) return
-    if (known || request.offset > 0 || state.appliedIndex === 0)
+    if (known || request.offset > 0 || state.appliedIndex === 0 || state.replica.isExcerpt)
       return this.#reply(from, request, now)
     const alike = [...this.#served.values()].filter(({ read }) => (read !== undefined) === isRead)
     if (alike.length >= (isRead ? maxServedReads : maxServedCopies)) return

@@ -63,9 +63,14 @@ export type AdminCommand =
     }
   /**
    * Keeps a new observer from asking for the log, or lets it ask again. Meanwhile it gets no
-   * heartbeats, and learns of the leader only from the reports that it asks for.
+   * heartbeats, and learns of the leader only from the reports that it asks for. With `scope`, it
+   * asks for those keys instead of the log.
    */
-  | { readonly type: 'defer-log'; readonly isDeferred: boolean }
+  | {
+      readonly type: 'defer-log'
+      readonly isDeferred: boolean
+      readonly scope?: readonly string[] | undefined
+    }
   /** Cancels a request with an id. It may still take effect. */
   | { readonly type: 'withdraw-request'; readonly id: number }
   /** Answers a `recovery-asked` notice. */

@@ -77,6 +77,8 @@ export class OwnReport implements Component {
       revision: tree.revision,
       appliedIndex: state.appliedIndex,
       last: { term: state.log.last.term, index: state.log.last.index },
+      // No tool may take an excerpt for the cluster's data.
+      ...(state.replica.isExcerpt && { revision: 0, appliedIndex: 0, last: { term: 0, index: 0 } }),
       voters: this.#reportedVoters(),
       targetVoters: configuration?.seats,
       hasDisks: configuration && votersHaveDisks(configuration.settings),

@@ -17,8 +17,8 @@ export interface PeerInternals {
 
 /** Lets the command look at a cluster without copying its store. */
 export interface ObserverAccess {
-  /** Keeps a peer that has just been created from asking for the log, or lets it ask again. */
-  readonly deferLog: (isDeferred: boolean) => void
+  /** Keeps a peer that has just been created from asking for the log, or lets it ask again. See the command `defer-log`. */
+  readonly deferLog: (isDeferred: boolean, scope?: readonly string[]) => void
   /** Says that the peer has no application, so it should not lead. */
   readonly markPlain: () => void
   /** Asks one member for its report. Resolves with undefined if that member is gone. */
@@ -56,7 +56,7 @@ export function registerInternals(
     },
     replica: accessTo(host.cluster, admin),
     observer: {
-      deferLog: (isDeferred) => host.dispatch({ type: 'defer-log', isDeferred }),
+      deferLog: (isDeferred, scope) => host.dispatch({ type: 'defer-log', isDeferred, scope }),
       markPlain: () => host.dispatch({ type: 'leader-work', status: 'never' }),
       reports: (request, signal) => admin.askReports(request, signal),
       risks: () => risks?.current ?? [],

@@ -52,6 +52,8 @@ export class Replica {
   readonly terms = new TermHistory()
   /** @internal The revision at the last index of each recent term. It is not part of a snapshot. */
   readonly termEndRevisions = new Map<number, number>()
+  /** @internal Whether it has only some of the keys, so that no entry may be applied to it. */
+  isExcerpt = false
   /** @internal Called after each applied entry. */
   onEntry: (() => void) | undefined
   readonly #leaseActions = new LeaseActions(this, (event) => this.#leaseEvents.push(event))

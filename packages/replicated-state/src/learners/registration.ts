@@ -4,6 +4,7 @@
  */
 import type { Instant, PeerId, Timing } from '@quorate/kernel'
 import type { LeaderRoute } from '../client/leader-route.ts'
+import { maxScopeLength } from '../limits.ts'
 import type { Position } from '../log/entry.ts'
 import type { Outbox } from '../outbox.ts'
 
@@ -21,6 +22,8 @@ export interface LearnerRegistrationOptions {
 export class LearnerRegistration {
   /** While true, this peer sends no request. */
   isDeferred = false
+  /** While it is set, this peer asks for excerpts. */
+  scope: string | undefined
   readonly #options: LearnerRegistrationOptions
   #askedAt: Instant | undefined
   /** The heartbeat interval at the last request, by which the voters time the registration out. */
@@ -46,6 +49,18 @@ export class LearnerRegistration {
     for (const peer of links) this.#ask(peer)
   }
 
+  defer(isDeferred: boolean, scope: string | undefined): void {
+    this.isDeferred = isDeferred
+    if (scope !== undefined && scope.length <= maxScopeLength) this.scope = scope
+  }
+
+  /** Asks for the log from now on. */
+  dropScope(): void {
+    if (this.scope === undefined) return
+    this.scope = undefined
+    for (const peer of this.#options.links) this.#ask(peer)
+  }
+
   /** A link has just opened. */
   onLink(peer: PeerId, isLearner: boolean): void {
     if (isLearner && !this.isDeferred) this.#ask(peer)
@@ -69,6 +84,8 @@ export class LearnerRegistration {
   #ask(peer: PeerId): void {
     const { outbox, last, listens } = this.#options
     const { term: lastTerm, index: lastIndex } = last()
-    outbox.send(peer, { type: 'follow', lastTerm, lastIndex, listens })
+    const { scope } = this
+    const wish = scope === undefined ? { listens } : { listens: false, scope }
+    outbox.send(peer, { type: 'follow', lastTerm, lastIndex, ...wish })
   }
 }

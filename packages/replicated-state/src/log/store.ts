@@ -49,6 +49,7 @@ export interface Compaction {
 export interface EncodedSnapshot {
   readonly last: Position
   readonly bytes: Rope
+  readonly isExcerpt?: true
 }
 
 /** A snapshot that is being written, and its purpose. */
@@ -143,6 +144,7 @@ export class Store {
     if (index <= this.#commitIndex && this.appliedIndex >= this.#commitIndex) return false
     assert(index <= this.log.last.index, 'only entries that are held can be committed')
     this.#commitIndex = Math.max(this.#commitIndex, index)
+    assert(!this.#replica.isExcerpt, 'no entry is applied to an excerpt')
     if (!this.#isBehind) this.#applyCommitted()
     return true
   }
@@ -177,10 +179,11 @@ export class Store {
   /**
    * The snapshot for a follower that is behind the start of the log; undefined while it is being
    * made. All followers that need one share it. A new one is made only when the log no longer
-   * continues it.
+   * continues it, or when it ends before `minIndex`.
    */
-  snapshotForFollower(): EncodedSnapshot | undefined {
-    const isContinued = (this.#followerSnapshot?.last.index ?? -1) >= this.log.base.index
+  snapshotForFollower(minIndex = 0): EncodedSnapshot | undefined {
+    const lastIndex = this.#followerSnapshot?.last.index ?? -1
+    const isContinued = lastIndex >= Math.max(minIndex, this.log.base.index)
     if (!isContinued) {
       this.#followerSnapshot = undefined
       if (this.#pendingSnapshot === undefined) this.#make('follower')

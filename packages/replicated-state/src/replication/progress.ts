@@ -88,6 +88,8 @@ export class Progress {
   askAt: Instant | undefined
   /** The commit index when that probe was scheduled. */
   askFor = 0
+  /** When it got its first and its last excerpt, and when the next one is due. */
+  excerpts: { firstAt: Instant; lastAt: Instant; dueAt: Instant | undefined } | undefined
   /** How many learners the follower would reach by publishing. */
   listeners = 0
   /** After pubsub has failed, the learner is served by stream until this instant. */

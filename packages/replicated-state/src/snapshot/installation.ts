@@ -50,9 +50,10 @@ export class Installation {
   }
 
   /** Installs the state. Returns false if the bytes hold no valid state for that position. */
-  finish(): boolean {
+  finish(isExcerpt: boolean): boolean {
     const replica: Replica | undefined = this.#reader.result
     if (replica === undefined || !this.isOf(replica.last)) return false
+    replica.isExcerpt = isExcerpt
     const all = Math.ceil(this.#bytes.length / this.#store.partBytes)
     this.#store.install(replica, this.#firstParts(all))
     return true

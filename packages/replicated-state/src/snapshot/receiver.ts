@@ -23,6 +23,7 @@ export class SnapshotReceiver {
   readonly #options: SnapshotReceiverOptions
   readonly #assembly = new SnapshotAssembly()
   #installation: Installation | undefined
+  #isExcerpt = false
 
   constructor(options: SnapshotReceiverOptions) {
     this.#options = options
@@ -39,7 +40,7 @@ export class SnapshotReceiver {
   }
 
   onChunk(from: PeerId, body: StateBody & { type: 'snapshot-chunk' }): void {
-    const { lastTerm, lastIndex, total } = body
+    const { lastTerm, lastIndex, total, isExcerpt = false } = body
     const { store, outbox, follower } = this.#options
     const last = { term: lastTerm, index: lastIndex }
     if (last.index <= store.commitIndex) {
@@ -47,6 +48,9 @@ export class SnapshotReceiver {
       follower.acknowledge(true)
       return
     }
+    // An excerpt has other bytes than the whole snapshot at its position.
+    if (isExcerpt !== this.#isExcerpt) this.clear()
+    this.#isExcerpt = isExcerpt
     const isBeingRead = this.#installation?.isOf(last) === true
     const offset = isBeingRead ? total : this.#assembly.add(body)
     outbox.send(from, { type: 'snapshot-ack', lastTerm, lastIndex, offset })
@@ -65,7 +69,7 @@ export class SnapshotReceiver {
     this.#installation = undefined
     const { store, outbox, follower, onInstalled } = this.#options
     const isNew = installation.last.index > store.commitIndex
-    if (!installation.finish()) {
+    if (!installation.finish(this.#isExcerpt)) {
       outbox.mark('snapshot-malformed')
       return
     }

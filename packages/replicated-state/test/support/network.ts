@@ -83,6 +83,7 @@ export class Node extends TestProcess<StateInput, StateEffect> {
       restored: counter > 1 ? this.disk.stored() : undefined,
       compaction: this.net.compaction,
       gossip: this.net.hasGossip,
+      maySendExcerpts: () => this.net.maySendExcerpts,
     })
     this.boot(this.state)
     this.net.onStart?.(this)
@@ -157,6 +158,7 @@ export class Node extends TestProcess<StateInput, StateEffect> {
 export class MiniNetwork extends TestNetwork<Node> {
   readonly #links = new Map<string, Link>()
   hasGossip = false
+  maySendExcerpts = true
   compaction = { keptEntries: 50, keptBytes: 1_000_000 }
   voters: readonly PeerId[] = []
   onStart: ((node: Node) => void) | undefined

@@ -98,6 +98,7 @@ export interface SnapshotChunk {
     offset: number;
     total: number;
     chunk: Uint8Array<ArrayBuffer>;
+    isExcerpt?: boolean;
 }
 export declare namespace SnapshotChunk {
     const codec: () => Codec<SnapshotChunk, Partial<SnapshotChunk>>;
@@ -118,6 +119,7 @@ export interface Follow {
     lastTerm: number;
     lastIndex: number;
     listens: boolean;
+    scope?: string;
 }
 export declare namespace Follow {
     const codec: () => Codec<Follow, Partial<Follow>>;

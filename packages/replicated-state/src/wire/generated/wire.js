@@ -716,6 +716,10 @@ export var SnapshotChunk;
                     w.uint32(42);
                     w.bytes(obj.chunk);
                 }
+                if (obj.isExcerpt != null) {
+                    w.uint32(48);
+                    w.bool(obj.isExcerpt);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -749,6 +753,10 @@ export var SnapshotChunk;
                         }
                         case 5: {
                             obj.chunk = reader.bytes();
+                            break;
+                        }
+                        case 6: {
+                            obj.isExcerpt = reader.bool();
                             break;
                         }
                         default: {
@@ -858,6 +866,10 @@ export var Follow;
                     w.uint32(24);
                     w.bool(obj.listens);
                 }
+                if (obj.scope != null) {
+                    w.uint32(34);
+                    w.string(obj.scope);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -881,6 +893,10 @@ export var Follow;
                         }
                         case 3: {
                             obj.listens = reader.bool();
+                            break;
+                        }
+                        case 4: {
+                            obj.scope = reader.string();
                             break;
                         }
                         default: {
