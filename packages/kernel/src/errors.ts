@@ -8,7 +8,7 @@
 export class QuorateError extends Error {
   readonly code: `ERR_QUORATE_${string}`
   readonly data: Readonly<Record<string, unknown>>
-  /** Whether an abandoned write, a failed request or a drained job took effect. Other errors have none. */
+  /** Whether an abandoned write, a refused call, a failed request or a drained job took effect. Other errors have none. */
   declare readonly outcome?: 'applied' | 'not-applied' | 'unknown'
   /** For ERR_QUORATE_LOCK_LOST, what the function returned. It is not enumerable. */
   declare readonly result?: unknown

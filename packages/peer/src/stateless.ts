@@ -20,6 +20,7 @@ export type { StallWatch } from './jobs/job-hazards.ts'
 export type { Sign } from './messages/adapter-hooks.ts'
 export { checkedSize, jsonFormat } from './messages/formats.ts'
 export { areTooMany, requestError } from './messages/request-errors.ts'
+export { overloadedError, withoutStack } from './model/overloaded-error.ts'
 /** @internal */
 export { escapedWithin, hashedSegment, hashMark } from './state/path-segment.ts'
 export { type Codec, jsonCodec, textCodec } from './views/codecs.ts'

@@ -11,6 +11,7 @@ import {
   refusedPartOf,
 } from '@quorate/replicated-state'
 import type { Leader } from './events.ts'
+import { overloadedError } from './overloaded-error.ts'
 import { describeMissing, type Quorum } from './quorum.ts'
 import type { SessionEnd } from './session.ts'
 
@@ -158,21 +159,6 @@ export function lapsedError(reason: SessionEnd): OperationAbandonedError {
   const text = 'the session in which the operation was applied has ended'
   const cause = new QuorateError('ERR_QUORATE_SESSION_OVER', text, { reason })
   return new OperationAbandonedError('applied', Promise.resolve('applied'), cause)
-}
-
-/**
- * Requests arrive faster than the cluster completes them. Nothing was sent, and a retry after a
- * pause is safe. The error has no stack trace: capturing one would be most of the cost of a
- * rejection, and an overloaded peer rejects many requests.
- */
-export function overloadedError(what: 'operations' | 'reads'): QuorateError {
-  const { stackTraceLimit } = Error
-  // If the application has frozen this property, the error gets a stack trace.
-  Reflect.set(Error, 'stackTraceLimit', 0)
-  const text = `too many ${what} are pending; nothing was sent, so retry after a pause`
-  const error = new QuorateError('ERR_QUORATE_OVERLOADED', text)
-  Reflect.set(Error, 'stackTraceLimit', stackTraceLimit)
-  return error
 }
 
 /** No majority of the voters can write to disk. Nothing was sent, and a retry is safe. */

@@ -30,10 +30,10 @@ import {
   notAppliedError,
   OperationAbandonedError,
   type Outcome,
-  overloadedError,
   refusalOf,
   stoppedError,
 } from '../model/errors.ts'
+import { overloadedError } from '../model/overloaded-error.ts'
 import type { Quorum } from '../model/quorum.ts'
 import type { Session, SessionEnd } from '../model/session.ts'
 import { timedWrite, writeChannel } from '../reporting/diagnostics.ts'

@@ -317,7 +317,11 @@ describe('requests', () => {
       { ok: false, error: { code: 'invalid', problem: 'of another version' } },
       { path: '/a', code: 'invalid', problem: 'of another version' },
     ],
-    ['OVERLOADED', { ok: false, notApplied: true, reason: 'overloaded' }, {}],
+    [
+      'OVERLOADED',
+      { ok: false, notApplied: true, reason: 'overloaded' },
+      { outcome: 'not-applied' },
+    ],
     [
       'OPERATION_ABANDONED',
       { ok: false, notApplied: true, reason: 'session-expired' },

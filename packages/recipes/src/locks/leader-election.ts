@@ -62,7 +62,8 @@ export function leaderElection(
   const waitQueue = new WaitQueue(peer, () => [folder], rule)
   const campaign = async (options: AbortOptions = {}, ...more: unknown[]) => {
     checkNoMore('campaign(options)', more)
-    return leadershipOf(await waitQueue.acquire('candidate', options))
+    checkOptions(options)
+    return leadershipOf(await waitQueue.acquire('candidate', { signal: options.signal }))
   }
   return {
     campaign,

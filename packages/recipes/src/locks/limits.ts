@@ -1,8 +1,10 @@
 /** The time limits of a call to a lock: `waitMs` for the wait, and `timeoutMs` for the work. */
 import { type AbortOptions, QuorateError } from '@quorate/peer'
-import { maxTimerMs } from '@quorate/peer/stateless'
+import { maxTimerMs, withoutStack } from '@quorate/peer/stateless'
 import { checkOptions, type RecipePeer, requireWhole } from '../arguments.ts'
 import { type EitherSignal, eitherSignal } from '../waiting/either-signal.ts'
+import { untilSlice } from '../waiting/time-slices.ts'
+import { admissionOf } from './overload/admission.ts'
 import type { QueueEntry } from './queue-entry.ts'
 
 export interface WaitLimit extends AbortOptions {
@@ -57,7 +59,9 @@ export function limitWait(
 ): EitherSignal & { readonly stopTimer: () => void } {
   const { time } = resource.peer.jobs
   const limit = new AbortController()
-  const timer = time.setTimeout(() => limit.abort(waitTimeoutError(resource, waitMs)), waitMs)
+  const expire = () => limit.abort(withoutStack(() => waitTimeoutError(resource, waitMs)))
+  // All calls of a burst expire together.
+  const timer = time.setTimeout(() => untilSlice(time)?.then(expire) ?? expire(), waitMs)
   const either = eitherSignal(options.signal, limit.signal)
   const stopTimer = () => time.clearTimeout(timer)
   return {
@@ -99,8 +103,11 @@ function obstacleTo({ peer, holders }: Resource): string {
   // The caller of a joint lock is itself first in the queues that do not block it.
   const peers = holders().flatMap((holder) => holder.peer ?? [])
   const holder = peers.find(({ id }) => id !== peer.id) ?? peers[0]
-  if (holder === undefined) return 'no quorum answered in time; run quorate status if this repeats'
-  return `it is held by ${JSON.stringify(holder.name)}; try again later, or run quorate locks`
+  if (holder !== undefined)
+    return `it is held by ${JSON.stringify(holder.name)}; try again later, or run quorate locks`
+  if (admissionOf(peer).isBacklogged)
+    return 'this peer has more lock calls than it can serve; start fewer at once'
+  return 'no quorum answered in time; run quorate status if this repeats'
 }
 
 /** The reason of the holder's signal after `timeoutMs`. */

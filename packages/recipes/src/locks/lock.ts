@@ -22,11 +22,12 @@ import type { KeyPeer } from '../peer/key-peer.ts'
 import { checkLimits, type Limits, limitWait, type Resource, type WaitLimit } from './limits.ts'
 import { lockFolders } from './lock-folders.ts'
 import { isNestedRefusal, limitIfNested } from './nesting.ts'
+import { admissionOf } from './overload/admission.ts'
 import type { QueueEntry } from './queue-entry.ts'
 import { queueRule } from './queue-rule.ts'
 import { lockRules } from './rules.ts'
 import { runHolding } from './run.ts'
-import { type ForceReleaseOptions, WaitQueue } from './wait-queue.ts'
+import { type ForceReleaseOptions, type Wait, WaitQueue } from './wait-queue.ts'
 
 /** A resource that can be acquired in one mode. */
 export interface Acquirable {
@@ -37,7 +38,7 @@ export interface Acquirable {
    *
    * @throws QuorateError ERR_QUORATE_WAIT_TIMEOUT after `waitMs`, or without it after 1 s inside a
    * `run` of the same lock; ERR_QUORATE_FORCE_RELEASED when an operator removed it from the queue;
-   * ERR_QUORATE_STOPPED when the peer stops; ERR_QUORATE_OVERLOADED when too many operations wait.
+   * ERR_QUORATE_STOPPED when the peer stops; ERR_QUORATE_OVERLOADED when it has more calls than it can serve.
    */
   acquire: (options?: WaitLimit) => Promise<Held>
   /**
@@ -114,27 +115,27 @@ export function acquirable(
     holders: () => waitQueue.localHolders(),
     isBusy: () => waitQueue.isBusy(mode),
   }
-  const acquire = ({ signal, waitMs }: WaitLimit, cutOff?: AbortSignal) =>
+  const acquire = (wait: Wait) =>
     limitIfNested(resource, {
-      signal,
+      signal: wait.signal,
       // Another holder of a semaphore can free a permit.
-      mayEnd: waitMs !== undefined || mode === 'permit',
-      start: (signal) => waitQueue.acquire(mode, { signal }, cutOff),
+      mayEnd: wait.waitMs !== undefined || mode === 'permit',
+      start: (signal) => waitQueue.acquire(mode, { ...wait, signal }),
     })
-  const tryAcquire = ({ signal }: WaitLimit, cutOff?: AbortSignal) =>
-    waitQueue.tryAcquire(mode, { signal }, cutOff)
-  const within = async <Taken>(
-    options: WaitLimit,
-    take: (options: WaitLimit) => Promise<Taken>,
-  ) => {
+  const tryAcquire = (wait: Wait) => waitQueue.tryAcquire(mode, wait)
+  const within = async <Taken>(options: WaitLimit, take: (wait: Wait) => Promise<Taken>) => {
     checkLimits(options, ['waitMs'])
     const { waitMs } = options
-    if (waitMs === undefined) return await take(options)
-    const { signal, release } = limitWait(resource, options, waitMs)
-    return await take({ signal, waitMs }).finally(release)
+    const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
+    const { signal } = limited ?? options
+    return await take({ signal, waitMs, mayGiveUp: signal !== undefined }).finally(limited?.release)
   }
+  // Each call starts with this, so that a refusal costs next to nothing.
+  const refusal = (options: WaitLimit) => admissionOf(named.peer).refusal(options)
   return {
     acquire(options = {}, ...extra: unknown[]) {
+      const refused = refusal(options)
+      if (refused !== undefined) return refused
       const acquiring: Promise<Held> = (async () => {
         checkNoMore('acquire(options)', extra)
         return await within(options, acquire)
@@ -146,12 +147,14 @@ export function acquirable(
     },
     async tryAcquire(options = {}, ...extra: unknown[]) {
       checkNoMore('tryAcquire(options)', extra)
-      return await within(options, tryAcquire)
+      return await (refusal(options) ?? within(options, tryAcquire))
     },
     // `acquire` never finds the resource busy, so the result is that of `fn`.
     run: <Result>(fn: (held: Held) => Result, options: Limits = {}) =>
-      runHolding({ resource, take: acquire, fn, options }) as Promise<Awaited<Result>>,
-    tryRun: (fn, options = {}) => runHolding({ resource, take: tryAcquire, fn, options }),
+      refusal(options) ??
+      (runHolding({ resource, take: acquire, fn, options }) as Promise<Awaited<Result>>),
+    tryRun: (fn, options = {}) =>
+      refusal(options) ?? runHolding({ resource, take: tryAcquire, fn, options }),
   }
 }
 

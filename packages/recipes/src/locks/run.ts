@@ -18,16 +18,16 @@ import {
   limitWait,
   lockLostError,
   type Resource,
-  type WaitLimit,
   workTimeoutError,
 } from './limits.ts'
 import { holdsOf, isNestedRefusal } from './nesting.ts'
+import type { Wait } from './wait-queue.ts'
 
 /** One call to `run` or `tryRun`. */
 interface Run<Result> {
   readonly resource: Resource
-  /** Resolves with undefined if the resource is busy. `cutOff` aborts the signal of the result. */
-  readonly take: (options: WaitLimit, cutOff: AbortSignal) => Promise<Held | undefined>
+  /** Resolves with undefined if the resource is busy. */
+  readonly take: (wait: Wait) => Promise<Held | undefined>
   readonly fn: (held: Held) => Result
   readonly options: Limits
 }
@@ -73,13 +73,14 @@ async function runAsJob<Result>(
   const { waitMs } = options
   const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
   const ofCaller = (limited ?? options).signal
+  const mayGiveUp = ofCaller !== undefined
   const end = refusal.aborted ? undefined : jobs.begin(labelOf(resource))
   const { signal, release } = eitherSignal(ofCaller, refusal)
   try {
     if (refusal.aborted) await refuseIfStopped(resource.peer, ofCaller)
     refusal.throwIfAborted()
     for (;;) {
-      const held = await take({ signal, waitMs }, jobs.drainDeadline)
+      const held = await take({ signal, waitMs, mayGiveUp, cutOff: jobs.drainDeadline })
       if (held === undefined) return undefined
       try {
         refusal.throwIfAborted()

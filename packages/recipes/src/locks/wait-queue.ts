@@ -8,6 +8,7 @@
  * message order or remote clock matters.
  *
  * Fairness: the log assigns the numbers, and no contender is granted before those that block it.
+ * `overload/` decides only when a call gets its key, and which call of this peer a key serves.
  * A release causes no thundering herd: a waiter watches only the key that blocks it, and of the
  * waiters for a semaphore only the first of each process watches the folder (`permit-line.ts`).
  *
@@ -24,11 +25,13 @@ import { takeTicket } from '../ephemeral/take-ticket.ts'
 import type { Ticket } from '../ephemeral/ticket.ts'
 import { retryWhileDiskFull, unlessRefused } from '../keys/outcomes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
-import { paceAbort } from '../waiting/pace.ts'
 import { untilSlice } from '../waiting/time-slices.ts'
 import { Waiter } from '../waiting/waiter.ts'
 import { encodeTag, listContenders, nearestContenders, tagOf } from './contenders.ts'
 import { recordGrant } from './grant-time.ts'
+import { admissionOf } from './overload/admission.ts'
+import type { WaitingCall } from './overload/call.ts'
+import { callLineOf, type Grant } from './overload/call-line.ts'
 import { type QueueEntry, queueEntry } from './queue-entry.ts'
 import type { QueueRule } from './queue-rule.ts'
 import { type Contender, countHolders } from './rules.ts'
@@ -42,7 +45,13 @@ export interface ForceReleaseOptions extends AbortOptions {
 /** Returns the folders in which a caller queues: distinct, and at least one. */
 export type Folders = (signal: AbortSignal | undefined) => string[] | Promise<string[]>
 
-/** One call to `acquire` or `tryAcquire`. */
+/** The options of a call, which are valid. */
+export interface Wait extends Omit<WaitingCall, 'askedAt'> {
+  /** Aborts the signal of the result without releasing it. */
+  readonly cutOff?: AbortSignal
+}
+
+/** The request for one ticket. */
 interface Call {
   readonly folders: readonly string[]
   readonly mode: string
@@ -65,30 +74,51 @@ export class WaitQueue {
     this.#rule = rule
   }
 
-  /**
-   * Waits in the queue until granted. An aborted call leaves no key. `cutOff` aborts the signal of
-   * the result without releasing it.
-   */
-  acquire(mode: string, options: AbortOptions, cutOff?: AbortSignal): Promise<Held> {
-    const wait = { peer: this.#peer.id, mode }
-    return waitChannels.tracePromise(() => this.#acquire(mode, options, cutOff), wait)
+  /** Waits in the queue until granted. An aborted call leaves no key. */
+  acquire(mode: string, wait: Wait): Promise<Held> {
+    const context = { peer: this.#peer.id, mode }
+    return waitChannels.tracePromise(() => this.#acquire(mode, wait), context)
   }
 
-  async #acquire(mode: string, options: AbortOptions, cutOff?: AbortSignal): Promise<Held> {
-    checkOptions(options)
-    const { signal } = options
-    const call = { folders: await this.#folders(signal), mode, signal }
-    this.#awaitedFolders = call.folders
-    const askedAt = this.#peer.jobs.time.dateNow()
+  async #acquire(mode: string, { signal, waitMs, mayGiveUp, cutOff }: Wait): Promise<Held> {
+    const peer = this.#peer
+    const waiting = { signal, waitMs, mayGiveUp, askedAt: peer.jobs.time.dateNow() }
+    const onQueued = await admissionOf(peer).enter(waiting)
+    try {
+      const folders = await this.#folders(signal)
+      this.#awaitedFolders = folders
+      signal?.throwIfAborted()
+      const line = callLineOf(peer, `${mode}/${this.#rule.permits}${folders.join('\n')}`)
+      const granted = line.join(waiting, (signal) =>
+        this.#queueUp({ folders, mode, signal }, onQueued),
+      )
+      if (line.isBacklogged) onQueued()
+      const ticket = await granted
+      const held = new Held(peer, ticket, cutOff)
+      recordGrant(peer, ticket, held, waiting.askedAt)
+      return held
+    } finally {
+      onQueued()
+    }
+  }
+
+  async #queueUp(call: Call, onQueued: () => void): Promise<Grant> {
+    const enqueue = async () => {
+      try {
+        const ticket = await this.#enqueue(call)
+        // Admitting the next call before this one has had its slice would build up a backlog here.
+        await untilSlice(this.#peer.jobs.time)
+        return ticket
+      } finally {
+        onQueued()
+      }
+    }
     for (;;) {
-      const ticket = await retryWhileDiskFull(() => this.#enqueue(call), signal)
+      const ticket = await retryWhileDiskFull(enqueue, call.signal)
       if (ticket === undefined) continue
       try {
-        if (await this.#isGranted(call, ticket)) {
-          const held = new Held(this.#peer, ticket, cutOff)
-          recordGrant(this.#peer, ticket, held, askedAt)
-          return held
-        }
+        const grant = await this.#grantOf(call, ticket)
+        if (grant !== undefined) return grant
       } catch (error) {
         ticket.abandon()
         throw error
@@ -99,23 +129,24 @@ export class WaitQueue {
   }
 
   /** Returns undefined, and leaves no key, if another contender blocks this one. */
-  async tryAcquire(
-    mode: string,
-    options: AbortOptions,
-    cutOff?: AbortSignal,
-  ): Promise<Held | undefined> {
-    checkOptions(options)
-    const { signal } = options
-    const call = { folders: await this.#folders(signal), mode, signal }
-    await this.#peer.state.sync({ signal })
-    // This check usually settles it without a write.
-    if (this.#awaited(call).length > 0) return undefined
-    for (;;) {
-      const ticket = await this.#enqueue(call)
-      if (ticket === undefined) continue
-      if (this.#awaited(call, ticket).length === 0) return new Held(this.#peer, ticket, cutOff)
-      await unlessAborted(ticket.remove(), signal)
-      return undefined
+  async tryAcquire(mode: string, wait: Wait): Promise<Held | undefined> {
+    const { signal, cutOff } = wait
+    const { time } = this.#peer.jobs
+    const leave = await admissionOf(this.#peer).enter({ ...wait, askedAt: time.dateNow() })
+    try {
+      const call = { folders: await this.#folders(signal), mode, signal }
+      await this.#peer.state.sync({ signal })
+      // This check usually settles it without a write.
+      if (this.#awaited(call).length > 0) return undefined
+      for (;;) {
+        const ticket = await this.#enqueue(call)
+        if (ticket === undefined) continue
+        if (this.#awaited(call, ticket).length === 0) return new Held(this.#peer, ticket, cutOff)
+        await unlessAborted(ticket.remove(), signal)
+        return undefined
+      }
+    } finally {
+      leave()
     }
   }
 
@@ -189,24 +220,23 @@ export class WaitQueue {
     }
   }
 
-  /** Waits for the grant. Returns false if the session ends; rejects on abort or removal. */
-  async #isGranted(call: Call, ticket: Ticket): Promise<boolean> {
+  /** Waits for the grant. Returns undefined if the session ends; rejects on abort or removal. */
+  async #grantOf(call: Call, ticket: Ticket): Promise<Grant | undefined> {
     const { signal } = call
     const waiter = new Waiter({ state: this.#peer.state, signal, isContinuous: true })
     const { time } = this.#peer.jobs
     const place = this.#rule.lineUp?.(ticket.path, waiter.wake)
     try {
-      for (;;) {
-        await untilSlice(time)
-        if (signal?.aborted) await paceAbort(signal)
+      for (let hasWaited = false; ; hasWaited = true) {
         signal?.throwIfAborted()
         const { status, paths } = ticket
-        if (status === 'session-over') return false
+        if (status === 'session-over') return undefined
         if (status === 'removed') throw ticket.reason(status)
         const awaited = this.#awaited(call, ticket)
-        if (awaited.length === 0) return true
+        if (awaited.length === 0) return { ticket, hasWaited }
         // Watch this contender's keys too, because they are deleted with the session.
         await waiter.wait({ paths: place?.isFirst === false ? paths : [...paths, ...awaited] })
+        await untilSlice(time)
       }
     } finally {
       waiter.close()

@@ -1,0 +1,181 @@
+/**
+ * Admits one peer's lock calls to the log, in order and a few at a time. The others wait here, where
+ * giving up needs no write. Releases do not pass through here, so they overtake the waiting calls,
+ * but never a write that was submitted.
+ *
+ * Under overload the oldest call is always about to give up. So while calls keep giving up, a new
+ * one is accepted only in place of one that was served, until the rest can be served in time.
+ */
+import { onAbort } from '@quorate/peer'
+import { overloadedError } from '@quorate/peer/stateless'
+import type { RecipePeer } from '../../arguments.ts'
+import { paceAbort } from '../../waiting/pace.ts'
+import { pause } from '../../waiting/pause.ts'
+import { hasUsed, maxCallsWaiting, type WaitingCall } from './call.ts'
+
+/** Enough to keep the log busy, and little for a release to wait behind. */
+const maxSlots = 256
+const minLimit = 32
+/** This many more calls must give up than the served ones make up for. */
+const strainOfOverload = 64
+/** The share of calls that may give up without lowering the limit. */
+const toleratedShare = 1 / 16
+/** An overload is over when no call has given up or been refused for this long. */
+const calmMs = 1_000
+/** A caller that retries at once would otherwise block the event loop. */
+const refusalDelayMs = 10
+
+const admissions = new WeakMap<object, Admission>()
+
+export function admissionOf(peer: RecipePeer): Admission {
+  if (!admissions.has(peer.state)) admissions.set(peer.state, new Admission(peer))
+  return admissions.get(peer.state) as Admission
+}
+
+export class Admission {
+  readonly #peer: RecipePeer
+  /** Each function admits its call. */
+  readonly #waiting = new Set<() => void>()
+  /** A new iterator would have to skip all deleted members. */
+  readonly #oldest = this.#waiting.values()
+  #admitted = 0
+  /** The most calls that may create their tickets at once, and the most that may be pending. */
+  #slots = maxSlots
+  #limit = maxCallsWaiting
+  #strain = 0
+  #strainedAt = 0
+  /** The last call that gave up, and how long it could wait. */
+  #last: Omit<WaitingCall, 'askedAt'> & { patienceMs: number } = {
+    signal: undefined,
+    patienceMs: 0,
+  }
+  #refusals: Promise<never> | undefined
+
+  constructor(peer: RecipePeer) {
+    this.#peer = peer
+  }
+
+  /** The calls whose ticket is not in the log yet. */
+  get #pending(): number {
+    return this.#admitted + this.#waiting.size
+  }
+
+  get isBacklogged(): boolean {
+    return this.#waiting.size > 0 || this.#strain >= strainOfOverload
+  }
+
+  /** Returns the refusal of a new call, if it gets one. The options are not validated yet. */
+  refusal(options: Partial<WaitingCall> | null): Promise<never> | undefined {
+    if (this.#pending < this.#limit) return undefined
+    const { signal, waitMs } = options ?? {}
+    this.#noteStrain()
+    // The learned limit applies only to calls like those that give up.
+    const isImpatient =
+      waitMs === undefined
+        ? signal !== undefined && this.#last.waitMs === undefined
+        : waitMs <= 2 * this.#last.patienceMs
+    const limit = isImpatient ? this.#limit : maxCallsWaiting
+    return this.#pending < limit || signal?.aborted ? undefined : this.refuse()
+  }
+
+  /** Rejects with ERR_QUORATE_OVERLOADED. Calls that are refused together share the timer and the error. */
+  refuse(): Promise<never> {
+    this.#refusals ??= pause(refusalDelayMs).then(() => {
+      this.#refusals = undefined
+      throw overloadedError('lock calls')
+    })
+    return this.#refusals.then()
+  }
+
+  /**
+   * Resolves when the call may create its ticket. Call the result, once or more, when it has or needs
+   * none. Rejects with the reason of the call's signal.
+   */
+  enter(call: WaitingCall): Promise<() => void> {
+    const { signal } = call
+    return new Promise((resolve, reject) => {
+      signal?.throwIfAborted()
+      if (this.#hasSlot) return resolve(this.#takeSlot(call))
+      const admit = () => {
+        // The listener below still rejects the call, on time.
+        if (signal?.aborted || this.#isTooLate(call)) return void this.#onGivenUp(call)
+        ignoreSignal?.()
+        resolve(this.#takeSlot(call))
+      }
+      this.#waiting.add(admit)
+      const ignoreSignal =
+        signal &&
+        onAbort(signal, async () => {
+          await paceAbort(signal)
+          if (this.#waiting.delete(admit)) this.#onGivenUp(call)
+          reject(signal.reason)
+        })
+    })
+  }
+
+  get #hasSlot(): boolean {
+    return this.#admitted + 1 <= this.#slots
+  }
+
+  /** Under overload, a ticket is wasted on a call that has used half of its time. */
+  #isTooLate(call: WaitingCall): boolean {
+    const isRecent = this.#now - this.#strainedAt <= calmMs
+    return this.#strain >= strainOfOverload && isRecent && hasUsed(call, 1 / 2, this.#now)
+  }
+
+  #takeSlot(call: WaitingCall): () => void {
+    let hasLeft = false
+    this.#admitted++
+    return () => {
+      if (hasLeft) return
+      hasLeft = true
+      this.#admitted--
+      if (!call.signal?.aborted) this.#onServed(call)
+      // The abandoned ticket still takes its time in the log.
+      else if (this.#onGivenUp(call)) this.#slots = Math.max(minLimit, this.#slots - 1)
+      while (this.#hasSlot && this.#waiting.size > 0) {
+        const admit = this.#oldest.next().value as () => void
+        this.#waiting.delete(admit)
+        admit()
+      }
+    }
+  }
+
+  /** The limits return quickly while calls are served with much time to spare. */
+  #onServed({ askedAt }: WaitingCall): void {
+    const gain = this.#now - askedAt < this.#last.patienceMs / 3 ? 1 / 2 : toleratedShare
+    this.#strain = Math.max(0, this.#strain - toleratedShare)
+    this.#limit = Math.min(maxCallsWaiting, this.#limit + gain)
+    this.#slots = Math.min(maxSlots, this.#slots + gain)
+  }
+
+  /**
+   * Returns whether this is a sign of overload. A wait without a quorum is none. Nor is a cancellation:
+   * early in `waitMs`, or by a signal that many calls share.
+   */
+  #onGivenUp(call: WaitingCall): boolean {
+    const { mayGiveUp, signal, waitMs, askedAt } = call
+    const isTimeout =
+      waitMs === undefined ? signal !== this.#last.signal : hasUsed(call, 1 / 2, this.#now)
+    if (!mayGiveUp || !isTimeout || !this.#peer.quorum.isAvailable) return false
+    this.#noteStrain()
+    this.#last = { signal, waitMs, patienceMs: waitMs ?? this.#now - askedAt }
+    this.#strain = Math.min(this.#strain + 1, 2 * strainOfOverload)
+    if (this.#strain < strainOfOverload) return false
+    this.#limit = Math.max(minLimit, Math.min(this.#limit, this.#pending))
+    return true
+  }
+
+  #noteStrain(): void {
+    const now = this.#now
+    if (Math.abs(now - this.#strainedAt) > calmMs) {
+      this.#strain = 0
+      this.#limit = maxCallsWaiting
+    }
+    this.#strainedAt = now
+  }
+
+  get #now(): number {
+    return this.#peer.jobs.time.dateNow()
+  }
+}
