@@ -13,6 +13,7 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
     election: { leader: 'b', leaderLease: undefined },
     load: { isLarge: false, hasUrgentWork: false },
     loadFactor: 1,
+    isOverloaded: false,
     hasEnded: false,
     ...given,
   }
@@ -22,7 +23,11 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
     timing,
     election: facts.election,
     load: facts.load,
-    membership: { isolation: facts.isolation, loadFactor: () => facts.loadFactor },
+    membership: {
+      isolation: facts.isolation,
+      loadFactor: () => facts.loadFactor,
+      isOverloaded: () => facts.isOverloaded,
+    },
     state: {
       configuration: { voters },
       session: { renewedAt: 0, deadline: timing.sessionTimeoutMs },
@@ -78,6 +83,67 @@ describe('the state of a peer', () => {
   })
 })
 
+describe('the election timeout', () => {
+  const longer = { type: 'overload', electionTimeoutMs: lanTiming.sessionTimeoutMs / 3 }
+
+  for (const [what, given, expected] of [
+    ['grows while the peer is overloaded', { isOverloaded: true }, [longer]],
+    [
+      'grows while a stall comes with work',
+      { election: { isStalledByWork: () => true } },
+      [longer],
+    ],
+    ['stays for a peer that is only slow', { loadFactor: 2 }, []],
+    ['stays for a peer that only recovers', { isolation: { heardAgainAt: 0 } }, []],
+  ]) {
+    it(what, () => {
+      const { at, inputs } = peerWith(given)
+      at(0)
+      assert.deepEqual(inputs, expected)
+    })
+  }
+
+  it('grows while the backlog of an outage lasts', () => {
+    const { at, inputs } = peerWith({ loadFactor: 2, isolation: { heardAgainAt: 0 } })
+    at(2_499)
+    assert.deepEqual(inputs, [longer])
+    at(2_500)
+    assert.deepEqual(inputs, [longer, { type: 'overload' }])
+  })
+})
+
+describe('a link of a short session that stalls while datagrams pass', () => {
+  function isReplaced({ silentMs = 1_000, peer = 'b', ...given } = {}) {
+    const leaderLease = { linkSilentMs: () => silentMs, silentMs: () => 0 }
+    const election = { leader: 'a', leaderLease }
+    const { parts, at } = peerWith({ timing: datacenterTiming, election, ...given })
+    const replaced = []
+    const connections = { replace: (one) => replaced.push(one), links: { wanted: [] } }
+    at(0)
+    const effect = { type: 'mark', mark: 'path-returned', peer }
+    new PathWatch({ ...parts, connections }).onMembership(effect, 0)
+    return replaced.includes(peer)
+  }
+
+  it('stays open for the copies of heartbeats', () => assert.ok(!isReplaced()))
+
+  it('is replaced right after an outage', () => {
+    assert.ok(isReplaced({ isolation: { heardAgainAt: 0 } }))
+  })
+
+  it('is replaced once the copies no longer keep the session', () => {
+    assert.ok(isReplaced({ silentMs: 4_250 }))
+  })
+
+  it('is replaced if it does not lead to the leader', () => {
+    assert.ok(isReplaced({ election: { leader: 'b', leaderLease: undefined }, peer: 'c' }))
+  })
+
+  it('is replaced with a timing that has no such copies', () => {
+    assert.ok(isReplaced({ timing: lanTiming }))
+  })
+})
+
 describe("the state of a leader's link", () => {
   for (const [linkMs, anyMs, expected, timing] of [
     [99, 99, 'answering'],
@@ -129,6 +195,17 @@ describe('the links that a peer tests if it does not lead', () => {
   it('wait until the session is ending, for a learner without a leader', () => {
     const { dueAt } = afterLeader({ id: 'learner' })
     assert.deepEqual([dueAt(4_100), dueAt(4_200)], [[], ['b', 'relay']])
+  })
+
+  it('wait until the session is ending, for a learner with the backlog of an outage', () => {
+    const dueAfterOutage = (loadFactor, now) => {
+      const { at, dueAt, facts } = peerWith({ id: 'learner', loadFactor })
+      at(0).onLeader(undefined)
+      facts.isolation.heardAgainAt = 4_000
+      return dueAt(now)
+    }
+    assert.deepEqual(dueAfterOutage(1, 4_100), ['b', 'relay'])
+    assert.deepEqual([dueAfterOutage(2, 4_100), dueAfterOutage(2, 4_200)], [[], ['b', 'relay']])
   })
 
   it('are none for a session timeout after the leader of a large group has crashed', () => {

@@ -107,6 +107,13 @@ describe('a cluster that looks for risks', function () {
     })
   }
 
+  it('tells of a queue in memory whose name is escaped', async () => {
+    const { cluster, told, peers } = await deploy(3, () => ({ isInMemory: true }))
+    await settled(cluster, queue(peers[0], '..').text.put('x'))
+    await cluster.until('it is told', () => told.length > 0, 150_000)
+    assert.deepEqual(told, ['queue-in-memory'])
+  })
+
   it('does not say of one voter that the replicas beside it have other clusters', async () => {
     const { cluster, told, leader } = await deploy(2, undefined, 1)
     await cluster.until('it is told', () => told.length > 0, 150_000)
