@@ -50,6 +50,9 @@ interface Pair {
   /** The token of the lines that may be open. */
   token?: string
   attempts: number
+  /** How many of them came before the end of a partition, and so say nothing about the path. */
+  excused: number
+  isCutOff?: boolean
   askAt: Instant
   problem: (typeof problems)[number] | undefined
   hasTrial: boolean
@@ -118,7 +121,7 @@ export class LifelineHolder implements Component {
     if (!verdict.isAccepted || pair.phase !== 'dialled') return
     if (pair.hasTrial) pair.passedAt = [now, ...pair.passedAt.slice(0, 1)]
     pair.phase = 'watched'
-    pair.attempts = 0
+    pair.attempts = pair.excused = 0
   }
 
   work(now: Instant): void {
@@ -143,16 +146,21 @@ export class LifelineHolder implements Component {
   }
 
   #keep(voter: PeerId, now: Instant): void {
-    const { connections, membership } = this.#parts
+    const { connections, membership, silence } = this.#parts
     const member = membership.get(voter)
     if (member === undefined) return
     const process = `${member.address} ${decodeTags(member.tags).boot}`
     let pair = this.#pairs.get(voter)
     if (pair?.process !== process) {
       const fresh = { process, number: 0, attempts: 0, askAt: now, hasTrial: false, passedAt: [] }
-      pair = { ...pair, ...fresh, phase: 'idle', problem: undefined }
+      pair = { ...pair, ...fresh, excused: 0, phase: 'idle', problem: undefined }
       this.#pairs.set(voter, pair)
     }
+    if (pair.isCutOff) {
+      pair.excused = pair.attempts
+      if (pair.problem === 'unreachable' && member.status === 'alive') pair.problem = undefined
+    }
+    pair.isCutOff = member.status !== 'alive' || silence.state === 'cutOff'
     if (!isDue(this.#askAt(voter, pair), now)) return
     pair.askAt = now + firstRetryMs
     if (this.#mustWait) return
@@ -199,7 +207,8 @@ export class LifelineHolder implements Component {
     )
     const problem = problems.find((one) => failed.some((pair) => pair.problem === one))
     if (problem !== undefined) return problem
-    return failed.some(({ attempts }) => attempts > maxQuietAttempts) ? 'unreachable' : 'few-voters'
+    const isIgnored = failed.some(({ attempts, excused }) => attempts - excused > maxQuietAttempts)
+    return isIgnored ? 'unreachable' : 'few-voters'
   }
 
   #publish(now: Instant): void {

@@ -77,6 +77,61 @@ describe("the holder's side of lifelines", () => {
     })
   }
 
+  /** The warnings of a holder whose voter answers no request, and is away from 500 ms to `backAt`. */
+  function warningsAfter(leave, { backAt = 30_000, untilMs, failsDial = false }) {
+    const tags = encodeTags({ ...decodeTags(new Uint8Array(0)), lifelines: 'working' })
+    const member = { status: 'alive', address: 'a', tags }
+    const warnings = []
+    const parts = {
+      id: 'holder',
+      state: { configuration: { voters: ['voter'] } },
+      membership: { liveCount: 3, get: () => member },
+      connections: {
+        isDirect: () => true,
+        sendAdminDirectly() {},
+        runs: { memberOf: () => member },
+      },
+      context: {
+        push: ({ action }) => action.text && warnings.push(action.text),
+        statusChanged() {},
+      },
+      localStatus: {},
+      load: {},
+      silence: {},
+    }
+    const holder = new LifelineHolder(parts, {}, 'nonce')
+    for (let now = 0; now < untilMs; now += 100) {
+      leave(member, parts.silence, now >= 500 && now < backAt)
+      holder.work(now)
+      if (!failsDial) continue
+      const message = { lifelineOffer: { number: 1, token: 't' } }
+      if (now === 400) holder.onMessage('voter', { type: 'admin', message }, now)
+      const lost = { type: 'lifeline', token: 't', event: 'lost', cause: 'unreachable' }
+      if (now === 5_400) holder.onInput(lost, now)
+    }
+    return warnings
+  }
+
+  for (const [what, leave] of [
+    ['the voter', (member, _, isAway) => (member.status = isAway ? 'dead' : 'alive')],
+    [
+      'the holder',
+      (_, silence, isAway) =>
+        Object.assign(silence, { state: isAway ? 'cutOff' : 'healthy', shedsWork: isAway }),
+    ],
+  ]) {
+    for (const failsDial of [false, true]) {
+      it(`does not warn of ${failsDial ? 'a dial' : 'requests'} that failed while ${what} was in a partition`, () => {
+        assert.deepEqual(warningsAfter(leave, { untilMs: 36_000, failsDial }), [])
+      })
+    }
+
+    it(`warns if requests still fail after ${what} has returned`, () => {
+      const warnings = warningsAfter(leave, { untilMs: 120_000 })
+      assert.match(warnings.join(), /the voters do not accept its lifelines$/)
+    })
+  }
+
   it('has no deadline while its peer has left one cluster for another', () => {
     const { holder, parts, asked } = timesOf({ liveCount: 3 })
     const { configuration } = parts.state
