@@ -1,4 +1,4 @@
-/** Runs the SQL sample of "Fence a resource" against PostgreSQL, with holders that freeze. */
+/** Runs the SQL sample of "Fence a resource" against PostgreSQL and PgBouncer, with holders that freeze. */
 import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -48,7 +48,7 @@ describe('the guide to fencing in PostgreSQL', function () {
   before(async () => {
     folder = mkdtempSync('test/.examples-')
     writeFileSync(join(folder, 'holder.ts'), asHolder(sample))
-    const withoutLimit = sample.replace(/^ *idle_in_transaction_session_timeout.*\n/m, '')
+    const withoutLimit = sample.replace(/^ *SET LOCAL idle_in_transaction_session_timeout.*\n/m, '')
     writeFileSync(join(folder, 'unlimited.ts'), asHolder(withoutLimit))
     server = await startPostgres()
     client = new pg.Client(server.url)
@@ -72,9 +72,9 @@ describe('the guide to fencing in PostgreSQL', function () {
     rmSync(folder, { recursive: true })
   })
 
-  function start(file = 'holder.ts'): Program {
+  function start(url = server.url, file = 'holder.ts'): Program {
     const peer = { cluster, voter: false, discovery: { lan: false, seeds: [peers[0].address] } }
-    const env = { DATABASE_URL: server.url, PEER: JSON.stringify(peer) }
+    const env = { DATABASE_URL: url, PEER: JSON.stringify(peer) }
     holders.push(new Program(process.execPath, [join(folder, file)], env))
     return holders.at(-1)
   }
@@ -89,9 +89,9 @@ describe('the guide to fencing in PostgreSQL', function () {
     until(what, async () => (await client.query(text)).rowCount > 0, 60_000)
 
   /** The test's own row lock holds the claim back, so that the holder freezes before it gets the answer. */
-  async function freezeAfterClaim(file?: string): Promise<Program> {
+  async function freezeAfterClaim(url: string, file?: string): Promise<Program> {
     await client.query('BEGIN; SELECT FROM reports FOR UPDATE')
-    const holder = start(file)
+    const holder = start(url, file)
     await anyRow('the claim waits', 'SELECT FROM pg_locks WHERE NOT granted')
     holder.child.kill('SIGSTOP')
     await client.query('COMMIT')
@@ -124,17 +124,32 @@ describe('the guide to fencing in PostgreSQL', function () {
     assert.equal(await pages(), 7)
   })
 
-  it('lets the next holder write while one is frozen in its transaction, which then fails without a crash', async () => {
-    const frozen = await freezeAfterClaim()
-    assert.equal(await resultOf(start()), 'done')
-    frozen.child.kill('SIGCONT')
-    assert.match(await resultOf(frozen), /^failed: /)
-    assert.equal(await pages(), 8)
-  })
+  for (const [way, url] of [
+    ['directly', () => server.url],
+    ['through PgBouncer', () => server.pooledUrl],
+  ]) {
+    describe(way, () => {
+      it('lets the next holder write while one is frozen in its transaction, which then fails without a crash', async () => {
+        const frozen = await freezeAfterClaim(url())
+        assert.equal(await resultOf(start(url())), 'done')
+        frozen.child.kill('SIGCONT')
+        assert.match(await resultOf(frozen), /^failed: /)
+        assert.equal(await pages(), 8)
+      })
 
-  it('needs idle_in_transaction_session_timeout for that, and statement_timeout ends the wait without it', async () => {
-    await freezeAfterClaim('unlimited.ts')
-    assert.match(await resultOf(start()), /^failed: .*statement timeout/)
-    assert.equal(await pages(), 7)
+      it('needs idle_in_transaction_session_timeout for that, and statement_timeout ends the wait without it', async () => {
+        await freezeAfterClaim(url(), 'unlimited.ts')
+        assert.match(await resultOf(start(url())), /^failed: .*statement timeout/)
+        assert.equal(await pages(), 7)
+      })
+    })
+  }
+
+  it('leaves no timeout on the connection that PgBouncer gives to its next client', async () => {
+    assert.equal(await resultOf(start(server.pooledUrl)), 'done')
+    const next = new pg.Client(server.pooledUrl)
+    await next.connect()
+    const { rows } = await next.query('SHOW statement_timeout').finally(() => next.end())
+    assert.deepEqual(rows, [{ statement_timeout: '0' }])
   })
 })

@@ -18,6 +18,7 @@ const signs = {
   haproxy: /'haproxy'/,
   openssl: /\('openssl'/,
   patroni: /\bbefore\(requirePackages\)/,
+  pgbouncer: /\bstartPostgres\(/,
   postgresql: /\bbefore\(requirePackages\)|\bstartPostgres\(/,
   prometheus: /'promtool'/,
   spin: /'spin'/,
