@@ -249,6 +249,16 @@ describe("the Express example's", function () {
       for (const key of ['..', 7]) assert.equal((await stores[0].increment(key)).totalHits, 1)
     })
 
+    it("reads a visitor's count in this window, without counting", async () => {
+      const [a, b] = storesOf('shop', minute)
+      assert.equal(await b.get('ada'), undefined)
+      await a.increment('ada')
+      const second = await a.increment('ada')
+      assert.deepEqual([await b.get('ada'), await b.get('ada')], [second, second])
+      await advance(minute)
+      assert.equal(await b.get('ada'), undefined)
+    })
+
     it('takes a request back, and resets a key that may be missing', async () => {
       const [a, b] = storesOf('shop', minute)
       await b.resetKey('ada')

@@ -11,18 +11,25 @@ export function rateLimitStore(peer: Peer, name: string, { timeoutMs = 5_000 } =
   const windowNow = () => Math.floor(Date.now() / windowMs)
   const pathOf = (key: string, window: number) =>
     `/hits/${pathSegment(name)}/${windowMs}-${window}/${pathSegment(String(key))}`
+  const endOf = (window: number) => new Date((window + 1) * windowMs)
 
   async function add(key: string, delta: bigint) {
     const window = windowNow()
     const options = { ttlMs: Math.ceil(windowMs), signal: AbortSignal.timeout(timeoutMs) }
     const result = await peer.state.tryAdd(pathOf(key, window), delta, options)
-    return { sum: Number(result.sum), resetTime: new Date((window + 1) * windowMs) }
+    return { sum: Number(result.sum), resetTime: endOf(window) }
   }
 
   return {
     prefix: `${name}/`,
     init(options) {
       windowMs = options.windowMs
+    },
+    async get(key) {
+      const window = windowNow()
+      const signal = AbortSignal.timeout(timeoutMs)
+      const hits = await peer.state.text.get(pathOf(key, window), { signal })
+      return hits && { totalHits: Math.max(0, Number(hits.value)), resetTime: endOf(window) }
     },
     async increment(key) {
       const { sum, resetTime } = await add(key, 1n)

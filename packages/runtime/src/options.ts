@@ -183,7 +183,7 @@ export function resolveOptions(options: PortsOptions): PortsOptions {
 function resolveOnLan({ advertise, ...options }: PortsOptions): PortsOptions {
   const { port } = options.listen
   if (options.list !== undefined) {
-    const rule = `{ expect: 1 } on the first device and left out on the others with listen.host 'lan', because no list of replicas stays complete while addresses change`
+    const rule = `{ expect } with listen.host 'lan', because no list of replicas stays complete while addresses change; set { expect: 3 } on three to five identical devices, or { expect: 1 } on the first device only`
     throw optionError('bootstrap', 'auto', rule)
   }
   const fixed = parseAddress(advertise ?? '')

@@ -183,6 +183,11 @@ describe("the options with the host 'lan'", () => {
     }
   })
 
+  it("offers both ways to start a cluster in place of 'auto'", () => {
+    const bothWays = /expect: 3 } on .* identical devices, or { expect: 1 } on the first/
+    assert.throws(() => resolveOptions({ ...options, list: { lagMs: 0 } }), bothWays)
+  })
+
   it('lets `advertise` choose among the addresses of this machine', () => {
     const { onLan, advertise } = resolveOptions({ ...options, advertise: '192.168.1.8:7400' })
     assert.deepEqual([onLan, advertise], [{ interfaces: ['192.168.1.8'] }, undefined])

@@ -37,6 +37,20 @@ export function describeInstall(title: string, install: (cwd: string) => Promise
       }
     })
 
+    it('has the files that the guides say to copy, and they run', async () => {
+      const read = (path: string) =>
+        readFileSync(join(application.folder, 'node_modules/quorate', path), 'utf8')
+      for (const name of ['session-store', 'rate-limit-store', 'local-cache', 'main']) {
+        application.write(`${name}.mts`, read(`examples/express/src/${name}.ts`))
+      }
+      const host = read('packages/election/examples/standalone.ts')
+      application.write('host.mts', host.replaceAll('@quorate/', 'quorate/'))
+      const imports = ['rate-limit-store', 'local-cache', 'host'].map(
+        (name) => `import './${name}.mts'`,
+      )
+      assert.match(await application.run(process.execPath, imports.join('\n')), /leads now/)
+    })
+
     for (const { major, node } of nodes) {
       it(`takes a lock with storage on Node.js ${major}, in a worker thread too`, async () => {
         assert.equal(await application.run(node, lockOnDisk), 'held\nheld\n')
