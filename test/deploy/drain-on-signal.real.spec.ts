@@ -23,10 +23,10 @@ describe('stopOnSignal with a job in progress', function () {
 
   afterEach(async () => await witness.stop())
 
-  async function working(more: Partial<PeerOptions>): Promise<ExampleProcess> {
+  async function working(more: Partial<PeerOptions>, program = 'drain'): Promise<ExampleProcess> {
     const discovery = { lan: false, seeds: [witness.address] }
     const options = { cluster, transport, discovery, stopOnSignal: true, ...more }
-    const app = startProcess('test/deploy/drain-program.ts', JSON.stringify({ options }))
+    const app = startProcess(`test/deploy/${program}-program.ts`, JSON.stringify({ options }))
     await app.prints('works')
     return app
   }
@@ -48,6 +48,33 @@ describe('stopOnSignal with a job in progress', function () {
   it('lets the job finish under its lock, also with a worker thread', async () => {
     await finishesItsJob(await signalled({ worker: mayBeWorker }))
   })
+
+  for (const [what, act, end] of [
+    ['its primary disconnects it', (app) => app.signal('SIGHUP'), 'ended with 0\n'],
+    ['SIGTERM ends its primary', (app) => app.signal('SIGTERM'), ''],
+    ['SIGTERM reaches it and its primary', (app) => app.signalGroup('SIGTERM'), ''],
+    [
+      'SIGTERM follows the disconnect',
+      async (app, pid) => {
+        app.signal('SIGHUP')
+        await app.prints('refused')
+        process.kill(pid, 'SIGTERM')
+      },
+      'ended with SIGTERM\n',
+    ],
+  ]) {
+    it(`drains and ends a worker of node:cluster when ${what}`, async () => {
+      const app = await working({}, 'cluster')
+      const pid = Number(/worker (\d+)/.exec(app.output)[1])
+      await act(app, pid)
+      await app.prints('refused')
+      assert.equal(await lock(witness, 'job').tryAcquire(), undefined)
+      process.kill(pid, 'SIGUSR2')
+      // The output ends only when the worker has ended too.
+      await app.ends()
+      assert.equal(app.output, `worker ${pid}\nworks\nrefused\nfinished\n${end}`)
+    })
+  }
 
   it('keeps the last voter from stopping until the job has finished', async () => {
     await witness.stop()

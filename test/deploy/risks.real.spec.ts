@@ -141,20 +141,25 @@ describe('the risks of a deployed peer', function () {
     ])
   })
 
-  it('include a shell that swallows SIGTERM', async () => {
+  it('include a launcher that keeps Node from draining', async () => {
     writeFileSync(
       join(folder, 'package.json'),
       JSON.stringify({ scripts: { start: `${node}; true` } }),
     )
     writeFileSync(join(folder, 'entry.sh'), `#!/bin/sh\n${node}\ntrue\n`, { mode: 0o755 })
+    const bash = (name, text) => {
+      writeFileSync(join(folder, name), `#!/bin/bash\n${text}\n`, { mode: 0o755 })
+      return `exec ${folder}/${name}`
+    }
     const npm = `npm start --silent --no-update-notifier --prefix ${folder}`
     await check([
       [`exec ${folder}/entry.sh`, {}, 'swallowed-sigterm'],
       [`exec ${npm}`, {}, 'swallowed-sigterm'],
-      [`exec tini -- ${folder}/entry.sh`, {}, 'swallowed-sigterm'],
-      [`exec tini -g -- ${folder}/entry.sh`],
-      [`exec dumb-init ${npm}`],
-      [`trap true TERM; ${node}; true`],
+      [`exec tini -g -- ${folder}/entry.sh`, {}, 'swallowed-sigterm'],
+      [`cd ${folder}; exec dumb-init node --run start`, {}, 'swallowed-sigterm'],
+      [bash('exit.sh', `trap 'echo ended' EXIT\n${node}`), {}, 'swallowed-sigterm'],
+      [bash('term.sh', `trap 'kill $!; wait' TERM\n${node} <&0 &\nwait`)],
+      [`exec dumb-init ${node}`],
       [`mount -t tmpfs none /proc; ${node}; true`],
     ])
   })

@@ -64,6 +64,7 @@ export { holdsStore } from './storage/directory/holds-store.ts'
 export { importDatabase } from './storage/leveldb/import-database.ts'
 /** @internal */
 export { syncDirectory, syncFile } from './storage/sync-file.ts'
+export { pm2KillTimeoutMs } from './takeover.ts'
 export {
   clearTimeout,
   dateNow,

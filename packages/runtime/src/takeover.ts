@@ -29,10 +29,16 @@ export const minBindWaitMs = 250
  */
 export function takeoverMs(env: NodeJS.ProcessEnv): number {
   const isReplacement = env.exec_mode === 'cluster_mode' && Number(env.restart_time) > 0
-  if (env.pm_id === undefined || !isReplacement) return 0
+  const killMs = pm2KillTimeoutMs(env)
+  if (killMs === undefined || !isReplacement) return 0
   const listenMs = firstDuration(env.listen_timeout, env.PM2_GRACEFUL_LISTEN_TIMEOUT)
-  const killMs = firstDuration(env.kill_timeout, env.PM2_KILL_TIMEOUT)
-  return (listenMs ?? defaultListenTimeoutMs) + (killMs ?? defaultKillTimeoutMs) + marginMs
+  return (listenMs ?? defaultListenTimeoutMs) + killMs + marginMs
+}
+
+/** The time from pm2's signal to SIGKILL, if pm2 runs this process. */
+export function pm2KillTimeoutMs(env: NodeJS.ProcessEnv): number | undefined {
+  if (env.pm_id === undefined) return undefined
+  return firstDuration(env.kill_timeout, env.PM2_KILL_TIMEOUT) ?? defaultKillTimeoutMs
 }
 
 /**

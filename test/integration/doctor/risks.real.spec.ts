@@ -14,7 +14,7 @@ import { ofLoad, outcomeOf } from './doctor.ts'
 
 const secret = 'known to every peer of this test'
 const marked = 'p\x1b[2J'
-/** The test runner starts this process through a shell that is process 1, and gives it a temporary folder. */
+/** The test runner gives this process a temporary folder, and may itself run in a container's shell. */
 const ofRunner = ['swallowed-sigterm', 'temporary-storage']
 
 describe('a risk', function () {

@@ -6,9 +6,11 @@ import { mockApiForEach, pod } from './mock-api.ts'
 describe("a pod's grace period", () => {
   const api = mockApiForEach()
 
-  it('is a risk only below drainMs', async () => {
+  it('is a risk only if it leaves less than drainMs after the preStop hook', async () => {
     const own = pod('a', '127.0.0.1')
-    api().put({ ...own, spec: { ...own.spec, terminationGracePeriodSeconds: 10 } })
+    const lifecycle = { preStop: { sleep: { seconds: 20 } } }
+    const containers = own.spec.containers.map((one) => ({ ...one, lifecycle }))
+    api().put({ ...own, spec: { ...own.spec, containers, terminationGracePeriodSeconds: 30 } })
     const told = []
     const start = (name, stopOnSignal) => {
       const ignore = () => {}
@@ -39,6 +41,6 @@ describe("a pod's grace period", () => {
     await using _short = await start('short', true)
     await until('it is told', () => told.length > 0, 15_000)
     assert.equal(told.length, 1)
-    assert.match(told[0], /^short: the pod's grace period of 10 s is below drainMs \(20000\)/)
+    assert.match(told[0], /^short: the pod's grace period leaves 10 s .* below drainMs \(20000\)/)
   })
 })

@@ -37,6 +37,20 @@ export function isShell(name: string): boolean {
   return /^(ba|da|a|z)?sh$/.test(name)
 }
 
+export function isInit(name: string): boolean {
+  return /^(tini(-static)?|(docker|dumb|podman)-init|catatonit)$/.test(name)
+}
+
+/** Names the program, if it runs the scripts of a `package.json`. */
+export function scriptRunnerOf(entry: ProcessEntry): string | undefined {
+  const { name, words } = commandOf(entry)
+  if (name !== 'node') return /^p?npm$/.exec(name)?.[0]
+  const program = words.find((word) => /^(--run(=|$)|[^-])/.test(word)) ?? ''
+  return program.startsWith('--run')
+    ? 'node --run'
+    : /^(pnpm|yarn)(?![a-z])/.exec(basename(program))?.[0]
+}
+
 /** Of a field with a value for each namespace, returns the innermost. */
 export function fieldOf(status: string, name: string): string | undefined {
   return new RegExp(`^${name}:.*?(\\w+)$`, 'm').exec(status)?.[1]

@@ -1,15 +1,21 @@
 /** Tells the main program of a container or a systemd service from a program that a person has started. */
-import { basename } from 'node:path'
-import { commandOf, fieldOf, isShell, type ProcessEntry, readLineage } from './ancestors.ts'
-import { isClusterWorker } from './cluster-worker.ts'
+import {
+  commandOf,
+  fieldOf,
+  isInit,
+  isShell,
+  type ProcessEntry,
+  readLineage,
+  scriptRunnerOf,
+} from './ancestors.ts'
+import { clusterWorker } from './cluster-worker.ts'
 import type { Environment } from './variables.ts'
 
-const initPrograms = /^(tini(-static)?|(docker|dumb|podman)-init|catatonit)$/
 const interactiveFlags = /^(-\w*[is]|--rcfile|--init-file)/
 
 /** A worker of `node:cluster` is a part of its primary's program. */
 export function programLineage(): ProcessEntry[] {
-  return readLineage().slice(isClusterWorker() ? 1 : 0)
+  return readLineage().slice(clusterWorker() ? 1 : 0)
 }
 
 /** `lineage` starts with this program. The result names what has started it. */
@@ -23,8 +29,7 @@ export function supervisorOf(lineage: readonly ProcessEntry[], env: Environment)
 /** Whether the process only runs a command that it was given. */
 function isLauncher(ancestor: ProcessEntry): boolean {
   const { name, words } = commandOf(ancestor)
-  if (name === 'node') return /^(pnpm|yarn)\b/.test(basename(words[0] ?? ''))
-  if (!isShell(name)) return /^(npm|pnpm)$/.test(name) || initPrograms.test(name)
+  if (!isShell(name)) return isInit(name) || scriptRunnerOf(ancestor) !== undefined
   // Without a command or a script, a shell reads what a person types.
   const command = words.findIndex((word) => !word.startsWith('-'))
   return command >= 0 && !words.slice(0, command).some((flag) => interactiveFlags.test(flag))

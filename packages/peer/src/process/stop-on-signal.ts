@@ -4,6 +4,8 @@
  * A signal listener removes Node's default of ending the process. So once the peers have stopped,
  * this module calls the `exit` listeners, and sends the signal again without its own listener.
  * If the application listens for that signal itself, the application decides when to exit.
+ *
+ * A worker of `node:cluster` also drains when it is disconnected, and then ends as it would without peers.
  */
 import { constants } from 'node:os'
 import { isMainThread } from 'node:worker_threads'
@@ -11,7 +13,7 @@ import { optionError } from '@quorate/kernel'
 import { clockFrom, performanceOrigin } from '@quorate/runtime'
 import { processWide } from '../async/process-wide.ts'
 import { realTime } from '../async/real-time.ts'
-import { isClusterWorker } from '../env/cluster-worker.ts'
+import { clusterWorker } from '../env/cluster-worker.ts'
 import { exitDelay } from './exit-delay.ts'
 import { runExitListeners } from './exit-listeners.ts'
 
@@ -73,12 +75,15 @@ export function stopOnSignal(): SignalStop {
 class SignalStops {
   readonly #clock = clockFrom(performanceOrigin())
   readonly #entries = new Set<Entry>()
-  /** When the signal arrived for which peers are now stopping; infinite after an emulated one. */
+  /** When the signal arrived for which peers are now stopping; infinite after an emulated one or a disconnect. */
   #stoppingSince: number | undefined
   #stoppedBy: Signal | undefined
   /** The signal that ends the process after that. Undefined if the application ends it. */
   #exitSignal: Signal | undefined
   #isListening = false
+  readonly #worker = clusterWorker()
+  /** Whether the primary has ended, so that this worker must exit after its peers have stopped. */
+  #isOrphan = false
 
   add(): SignalStop {
     const entry: Entry = { peer: undefined, isSignalled: this.#stoppingSince !== undefined }
@@ -104,6 +109,19 @@ class SignalStops {
       if (listens) process.prependListener(signal, this.#listeners[signal])
       else process.off(signal, this.#listeners[signal])
     }
+    if (!listens) process.off('disconnect', this.#onDisconnect)
+    else if (this.#worker) process.prependListener('disconnect', this.#onDisconnect)
+  }
+
+  readonly #onDisconnect = (): void => {
+    if (this.#worker === undefined) return
+    // Node's own listener comes next, and exits at once unless this says that the disconnect was meant.
+    this.#isOrphan = !this.#worker.exitedAfterDisconnect
+    this.#worker.exitedAfterDisconnect = true
+    if (this.#stoppingSince !== undefined) return
+    this.#stoppingSince = Number.POSITIVE_INFINITY
+    this.#stoppedBy = this.#exitSignal = undefined
+    void this.#stopAll()
   }
 
   readonly #listeners: Record<Signal, (name: string, mark?: unknown) => void> = {
@@ -133,8 +151,9 @@ class SignalStops {
     }
   }
 
-  async #stopAll(signal: Signal): Promise<void> {
-    const others = process.listeners(signal).filter((one) => one !== this.#listeners[signal])
+  async #stopAll(signal?: Signal): Promise<void> {
+    const others =
+      signal && process.listeners(signal).filter((one) => one !== this.#listeners[signal])
     let warn: Stoppable['warn']
     process.off('uncaughtException', ignoreStopError).on('uncaughtException', ignoreStopError)
     for (const entry of this.#entries) entry.isSignalled = true
@@ -148,7 +167,9 @@ class SignalStops {
     }
     this.#stoppingSince = undefined
     if (this.#exitSignal !== undefined) return this.#exit(this.#exitSignal)
+    if (this.#isOrphan) process.exit(0)
     this.#listen(this.#entries.size > 0)
+    if (!signal || !others) return
     // With a new peer, the application runs on by intent.
     const warnIfIdle = () => this.#entries.size === 0 && warn?.(lingerText(signal, others))
     realTime.setTimeout(warnIfIdle, lingerMs).unref()
@@ -187,7 +208,7 @@ export function lacksSigtermHandler(): boolean {
   if (process.platform === 'win32' || !lacks('SIGTERM')) return false
   // pm2 sends SIGINT, and the primary of `node:cluster` may stop its workers with a message.
   if (process.env.pm_id !== undefined) return lacks('SIGINT')
-  return !isClusterWorker()
+  return clusterWorker() === undefined
 }
 
 /**

@@ -33,6 +33,8 @@ export function setUpOf(
 ): SetUp {
   const { env } = process
   const { cluster, storage, stopOnSignal, discovery } = options
+  const { drainMs = defaultDrainMs } = typeof stopOnSignal === 'object' ? stopOnSignal : {}
+  const judge = () => judgeAncestors(readLineage().slice(1), env, stopOnSignal ? drainMs : 0)
   // The application may change its folder later.
   const directory = storage && resolve(storage.directory)
   const realPath = (given: string) => realpath(given).catch(() => given)
@@ -46,14 +48,13 @@ export function setUpOf(
       machineOf(cluster, await readFile('/proc/sys/kernel/random/boot_id', 'utf8')),
     checksAtStart: [
       async () => (directory ? await checkPlace(await realPath(directory)) : []),
-      async () => (isMainThread ? judgeAncestors(readLineage().slice(1), env) : []),
+      async () => (isMainThread ? judge() : []),
     ],
     checkPod: async (address, stopped) => {
       if (!stopOnSignal || discovery.kubernetes === undefined) return []
-      const { drainMs = defaultDrainMs } = stopOnSignal === true ? {} : stopOnSignal
       const seconds = await gracePeriodSeconds(discovery.kubernetes, address, stopped)
       if (seconds === undefined || seconds * 1_000 >= drainMs) return []
-      const fact = `the pod's grace period of ${seconds} s is below drainMs (${drainMs})`
+      const fact = `the pod's grace period leaves ${seconds} s after any preStop sleep, which is below drainMs (${drainMs})`
       return [{ name: 'short-grace-period', fact }]
     },
   }

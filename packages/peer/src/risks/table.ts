@@ -24,8 +24,9 @@ export const riskTable = {
     'this peer cannot vote, and a restart loses its data; run quorate backup, and restart one replica at a time on an empty directory',
   'adopt-left-set': 'a start from an old copy could lose writes; remove adopt or QUORATE_ADOPT',
   'swallowed-sigterm':
-    'SIGTERM does not arrive, and each deploy cuts jobs off; start Node directly, or with exec',
-  'short-grace-period': 'jobs may be killed during the drain; raise terminationGracePeriodSeconds',
+    'Node cannot drain after SIGTERM, so each deploy cuts jobs off; start Node directly, or with exec',
+  'short-grace-period':
+    'jobs may be killed during the drain; raise terminationGracePeriodSeconds, or kill_timeout in pm2',
   'clock-speed':
     'TTLs and rate limits are off, and a clock that is more than 8.3% off can give a lock two holders; check the clock source and time service of both',
   ...lastingRisks,

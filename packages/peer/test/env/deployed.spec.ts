@@ -83,6 +83,7 @@ describe('a peer is deployed', () => {
     ['bash /entry.sh', node],
     ['/sbin/docker-init -- npm', 'npm start', 'sh -c node', node],
     ['node /opt/yarn/bin/yarn.js start', '/bin/sh -c node', node],
+    ['node --run start', '/bin/sh -c node', node],
   ]) {
     it(`as a container's main program: ${commands.join(' > ')}`, () => {
       assert.equal(why({}, commands), 'it is the main program of a container')
@@ -117,11 +118,12 @@ describe('a peer is deployed', () => {
   it("as a worker of node:cluster whose primary is a service's main program", function () {
     skipOn(this, { win32: 'it has no /proc', darwin: 'it has no /proc' })
     const reasonUnder = (pid) => whyDeployed(undefined, { SYSTEMD_EXEC_PID: `${pid}` })
-    cluster.isWorker = process.connected = true
+    cluster.worker = {}
+    process.connected = true
     try {
       assert.equal(reasonUnder(process.ppid), 'it is the main program of a systemd service')
     } finally {
-      cluster.isWorker = false
+      cluster.worker = undefined
       process.connected = process.channel && true
     }
   })

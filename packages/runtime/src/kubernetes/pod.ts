@@ -20,6 +20,12 @@ export interface Controller {
 interface Container {
   readonly name: string
   readonly restartPolicy?: string
+  readonly lifecycle?: {
+    readonly preStop?: {
+      readonly sleep?: { readonly seconds: number }
+      readonly exec?: { readonly command?: readonly string[] }
+    }
+  }
   readonly ports?: readonly { readonly name?: string; readonly containerPort: number }[]
 }
 
@@ -66,7 +72,7 @@ export interface Pod {
   readonly isEnding: boolean
   /** The wall time at which the grace period of its deletion ends, or Infinity. */
   readonly deadlineMs: number
-  /** The time from the start of a deletion to SIGKILL, if the pod names it. */
+  /** The time from SIGTERM to SIGKILL, if the pod names its grace period. A `preStop` hook uses up a part. */
   readonly graceSeconds?: number | undefined
   /** Whether the control plane has overruled the kubelet, as it does when a node stops reporting. */
   readonly isMarkedNotReady: boolean
@@ -96,6 +102,7 @@ export function podOf(
   const isEnding = isFinished || Boolean(metadata.deletionTimestamp)
   const condition = (name: string) => status.conditions?.find(({ type }) => type === name)?.status
   const shouldBeReady = condition('ContainersReady') === 'True' && !spec.readinessGates?.length
+  const grace = spec.terminationGracePeriodSeconds
   return {
     uid,
     name,
@@ -108,7 +115,7 @@ export function podOf(
     isRunning: !isFinished && statusesOf(candidates).some(({ state }) => Boolean(state?.running)),
     isEnding,
     deadlineMs: Date.parse(metadata.deletionTimestamp ?? '') || Number.POSITIVE_INFINITY,
-    graceSeconds: spec.terminationGracePeriodSeconds,
+    graceSeconds: grace && Math.max(0, grace - Math.min(...candidates.map(preStopSeconds))),
     isMarkedNotReady: shouldBeReady && condition('Ready') === 'False',
   }
 }
@@ -123,6 +130,13 @@ function peerContainers(
     containers.filter((container) => container.name === name),
     containers.filter((container) => declares(container, port)),
   ].find((found) => found.length > 0)
+}
+
+/** For how long the hook sleeps, by its own action or in a command such as `sh -c 'sleep 5'`. */
+function preStopSeconds({ lifecycle }: Container): number {
+  const { sleep, exec } = lifecycle?.preStop ?? {}
+  const [, amount = 0, unit] = /\bsleep +([\d.]+)(m?)/.exec(exec?.command?.join(' ') ?? '') ?? []
+  return sleep?.seconds ?? (Number(amount) || 0) * (unit ? 60 : 1)
 }
 
 function declares({ ports = [] }: Container, port: number | undefined): boolean {

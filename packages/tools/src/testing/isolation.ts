@@ -20,8 +20,11 @@ const setUp = [
   'mount -t tmpfs quorate-test /run/netns',
 ]
 
-/** The final `exit` keeps the shell as process 1, which reaps orphans. */
-const script = `${setUp.join('; ')}; "$@"; exit`
+/**
+ * The final `exit` keeps the shell as process 1, which reaps orphans. Without the trap, every deployed
+ * peer of a test would tell of the risk `swallowed-sigterm`.
+ */
+const script = `${setUp.join('; ')}; trap : TERM; "$@"; exit`
 const args = ['--net', '--pid', '--mount-proc', '--kill-child', 'sh', '-ec', script, 'sh']
 
 /** Returns the words to put before a command. There are none unless the user is root on Linux. */
