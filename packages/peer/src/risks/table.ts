@@ -24,7 +24,7 @@ export const riskTable = {
     'this peer cannot vote, and a restart loses its data; run quorate backup, and restart one replica at a time on an empty directory',
   'adopt-left-set': 'a start from an old copy could lose writes; remove adopt or QUORATE_ADOPT',
   'swallowed-sigterm':
-    'Node cannot drain after SIGTERM, so each deploy cuts jobs off; start Node directly, or with exec',
+    'Node cannot drain after SIGTERM, and each deploy cuts jobs off; start Node directly, or with exec',
   'short-grace-period':
     'jobs may be killed during the drain; raise terminationGracePeriodSeconds, or kill_timeout in pm2',
   'clock-speed':
