@@ -7,7 +7,7 @@
  * one is accepted only in place of one that was served, until the rest can be served in time.
  */
 import { onAbort } from '@quorate/peer'
-import { overloadedError } from '@quorate/peer/stateless'
+import { overloadedError, processWide } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../../arguments.ts'
 import { paceAbort } from '../../waiting/pace.ts'
 import { pause } from '../../waiting/pause.ts'
@@ -25,7 +25,7 @@ const calmMs = 1_000
 /** A caller that retries at once would otherwise block the event loop. */
 const refusalDelayMs = 10
 
-const admissions = new WeakMap<object, Admission>()
+const admissions = processWide('recipes.admissions', () => new WeakMap<object, Admission>())
 
 export function admissionOf(peer: RecipePeer): Admission {
   if (!admissions.has(peer.state)) admissions.set(peer.state, new Admission(peer))

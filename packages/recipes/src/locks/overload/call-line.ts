@@ -50,7 +50,7 @@ const strainOfOverload = 8
 /** No caller sees this reason. Without one, each abort would create an error. */
 const leftOver = 'no call needs the ticket'
 
-const linesOf = peerTables<CallLine>()
+const linesOf = peerTables<CallLine>('callLines')
 
 /** Join the line in the same step, because it is forgotten whenever it is empty. */
 export function callLineOf(peer: RecipePeer, key: string): CallLine {
