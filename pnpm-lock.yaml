@@ -723,6 +723,9 @@ importers:
       '@types/pg':
         specifier: ^8.23.1
         version: 8.23.1
+      express:
+        specifier: ^5.3.0
+        version: 5.3.0(supports-color@10.2.2)
       fastify:
         specifier: ^5.12.10
         version: 5.12.10

@@ -282,6 +282,32 @@ tests:
           - exp_labels: { severity: warning, quorate_cluster: orders, name: mail }
             exp_annotations:
               summary: "Items wait in mail, and none finishes. Check that its workers run and do not hang."
+  - name: among the other names, a busy job hides no stalled queue and no overdue schedule
+    interval: 1m
+    input_series:
+      - series: quorate_job_runs_total{quorate_cluster="orders", quorate_peer="a", kind="queue", name="(other)", outcome="succeeded"}
+        values: 0+9x30
+      - series: quorate_queue_lacks_worker{quorate_cluster="orders", quorate_peer="a", name="(other)"}
+        values: 1x30
+      - series: quorate_queue_overdue_items{quorate_cluster="orders", quorate_peer="a", name="(other)"}
+        values: 0x30
+      - series: quorate_schedule_running_seconds{quorate_cluster="orders", quorate_peer="a", name="(other)"}
+        values: 5x30
+      - series: quorate_schedule_next_run_timestamp_seconds{quorate_cluster="orders", quorate_peer="a", name="(other)"}
+        values: 600x30
+    alert_rule_test:
+      - alertname: QuorateQueueStalled
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: (other) }
+            exp_annotations:
+              summary: "Items wait in (other), and none finishes. Check that its workers run and do not hang."
+      - alertname: QuorateScheduleOverdue
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: warning, quorate_cluster: orders, name: (other) }
+            exp_annotations:
+              summary: "(other) is over five minutes late. Check that a peer starts its scheduler."
   - name: shards move briefly, and later have no owner
     interval: 1m
     input_series:

@@ -88,6 +88,7 @@ groups:
             , mostly with {{ . | first | label "folder" }}
             {{- end }}. Delete keys before it refuses writes.
   # Every peer reports the same gauges for a queue, schedule or set of shards, so these rules merge them.
+  # The name "(other)" stands for all jobs after the first 100 of a kind.
   - name: quorate-jobs
     rules:
       - alert: QuorateScheduleFailing
@@ -109,7 +110,7 @@ groups:
       - alert: QuorateScheduleOverdue
         expr: |
           time() - max by (quorate_cluster, name) (quorate_schedule_next_run_timestamp_seconds) > 300
-          and max by (quorate_cluster, name) (quorate_schedule_running_seconds) == 0
+          unless max by (quorate_cluster, name) (quorate_schedule_running_seconds{name!="(other)"}) > 0
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.name }} is over five minutes late. Check that a peer starts its scheduler."
@@ -125,12 +126,14 @@ groups:
         annotations:
           summary: "{{ $labels.name }} has items with no attempt left. Fix the cause, then retry or remove them."
       # Items that are read with take() do not count as runs, so a shrinking queue counts as progress too.
+      # Under "(other)", a busy queue would hide a stalled one.
       - alert: QuorateQueueStalled
         expr: |
           max by (quorate_cluster, name) (quorate_queue_items{state="waiting"}) > 0
           unless sum by (quorate_cluster, name) (increase(quorate_job_runs_total{kind="queue"}[5m])) > 0
           unless max by (quorate_cluster, name) (delta(quorate_queue_items{state="waiting"}[5m]) < 0)
           unless max by (quorate_cluster, name) (quorate_queue_paused) == 1
+          or max by (quorate_cluster, name) (quorate_queue_lacks_worker{name="(other)"} + quorate_queue_overdue_items) > 0
         for: 15m
         labels: { severity: warning }
         annotations:

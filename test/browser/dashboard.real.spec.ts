@@ -16,6 +16,7 @@ import type { Page } from 'playwright-core'
 import type { Peer } from 'quorate'
 import { createDashboard, type DashboardServer, serveDashboard } from 'quorate/dashboard'
 import { screenshot, useBrowser } from './browser.ts'
+import { behindProxy, inExpress, inFastify } from './mounts.ts'
 
 const token = 'a+token/for=the-tests'
 const markup = '<img src=x onerror=alert(1)>'
@@ -147,6 +148,19 @@ describe('The dashboard in a browser', function () {
     await until('the key is gone', async () => (await stored()) === undefined)
   })
 
+  it('keeps the typed text, and explains, when another peer deletes the key', async () => {
+    await peer.state.set('/doomed', bytes('old'))
+    const page = await open(`${writable.url}#token=${token}#keys?path=/doomed`)
+    await button(page, 'Edit').click()
+    await page.getByLabel('Value').fill('typed')
+    await peers[1]!.state.delete('/doomed')
+    await page.getByRole('dialog').getByText('This key was deleted while you edited it').waitFor()
+    await confirm(page, 'Save')
+    await page.getByText('The key was deleted since you opened it; nothing was written').waitFor()
+    assert.equal(await page.getByLabel('Value').inputValue(), 'typed')
+    assert.equal(await peer.state.get('/doomed'), undefined)
+  })
+
   it('shows who is next for a lock, and releases its holder', async () => {
     const held = await lock(peers[1]!, 'report').acquire()
     const waiting = lock(peers[2]!, 'report').acquire()
@@ -219,6 +233,26 @@ describe('The dashboard in a browser', function () {
     }
     await page.unrouteAll({ behavior: 'ignoreErrors' })
   })
+
+  for (const [where, mount] of Object.entries({
+    'in Express': inExpress,
+    'in Fastify': inFastify,
+    'behind a proxy with TLS': behindProxy,
+  })) {
+    it(`reads and writes ${where}`, async () => {
+      await using mounted = await mount(peer, token)
+      const page = await open(`${mounted.url}#token=${token}`, { ignoreHTTPSErrors: true })
+      await page.getByText('3 of 3 voters').waitFor()
+      await page.getByRole('link', { name: 'Keys' }).click()
+      await button(page, 'New key').click()
+      await page.getByRole('textbox', { name: 'Path' }).fill(`/${where}`)
+      await page.getByLabel('Value').fill('één')
+      await confirm(page, 'Save')
+      await page.getByRole('link', { name: where }).waitFor()
+      assert.equal(text((await peer.state.get(`/${where}`))?.value), 'één')
+      await page.context().close()
+    })
+  }
 
   it("works under a path of the application's server, and says when that stops", async () => {
     using dashboard = createDashboard(peer, { token })

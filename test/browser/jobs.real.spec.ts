@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
-import { queue } from '@quorate/recipes'
+import { queue, scheduler, scheduleStatus } from '@quorate/recipes'
 import type { Page } from 'playwright-core'
 import type { Peer } from 'quorate'
 import { type DashboardServer, serveDashboard } from 'quorate/dashboard'
@@ -120,6 +120,72 @@ describe('Jobs in the dashboard, in a browser', function () {
     await page.getByRole('link', { name: 'bills no worker' }).waitFor()
   })
 
+  it('shows both the pause and the hung handler of a queue', async () => {
+    await queue(peer, odd).pause()
+    const page = await open(`${server.url}#token=${token}#queues`)
+    const row = page.getByRole('row', { name: markup })
+    await row.getByText('Paused').waitFor()
+    await row.getByText('1 hung').waitFor()
+    await queue(peer, odd).resume()
+  })
+
+  it('says that a name is not found, until it exists', async () => {
+    const page = await open(`${server.url}#token=${token}`)
+    for (const place of ['keys?path=/typo', 'schedules?name=typo', 'queues?name=typo']) {
+      await page.goto(`${server.url}#${place}`)
+      await page.locator(`nav a[href="#${place.split('?')[0]}"][aria-current]`).waitFor()
+      await page.getByText('Not found').waitFor()
+      assert.equal(await page.locator('.tiles').count(), 0)
+    }
+    await queue(peer, 'typo').text.put('', { id: 'a' })
+    await page.getByRole('button', { name: 'Remove a' }).waitFor()
+    assert.equal(await page.getByText('Not found').count(), 0)
+  })
+
+  it('retries one item for a double click or a repeated key, and reports success', async () => {
+    await failItems(peer, 'twice', ['a', 'b', 'c'], 'refused')
+    const page = await open(`${server.url}#token=${token}#queues?name=twice`)
+    const retry = (id: string) => page.getByRole('button', { name: `Retry ${id}`, exact: true })
+    await retry('a').waitFor()
+    // The page gets no update, so the buttons stay.
+    await page.route('**/*view=queue&*', () => {})
+    const statuses: number[] = []
+    page.on('response', (one) => one.request().method() === 'POST' && statuses.push(one.status()))
+    await retry('a').dblclick()
+    await page.getByText('The item is back in the queue.').waitFor()
+    const refused = page.waitForEvent('requestfinished', (one) => one.method() === 'POST')
+    await retry('a').press('Enter')
+    await refused
+    await page.evaluate('new Promise((done) => requestAnimationFrame(() => setTimeout(done)))')
+    assert.deepEqual(statuses, [200, 409])
+    assert.equal(await page.locator('.toasts .bad').count(), 0)
+
+    await queue(peer, 'twice').remove('b')
+    await retry('b').click()
+    await page.getByText('nothing has changed').waitFor()
+    assert.equal((await queue(peer, 'twice').counts()).failed, 1)
+  })
+
+  it('pages through 62 failed items, and leaves a page that has emptied', async () => {
+    const ids = Array.from({ length: 62 }, (_, i) => `item-${i}`)
+    await failItems(peer, 'many', ids, 'refused')
+    const page = await open(`${server.url}#token=${token}#queues?name=many`)
+    const shown = () => page.locator('.failures .preview').allTextContents()
+    await page.getByText('Page 1').waitFor()
+    const first = await shown()
+    await press(page, 'Next')
+    await page.getByText('Page 2').waitFor()
+    const [clicked, ...others] = await shown()
+    assert.deepEqual([...first, clicked, ...others].sort(), ids.sort())
+    for (const id of others) await queue(peer, 'many').retry(id)
+    await page
+      .getByRole('button', { name: `Retry ${others.at(-1)}`, exact: true })
+      .waitFor({ state: 'detached' })
+    await press(page, `Retry ${clicked}`)
+    await page.getByText('Page 2').waitFor({ state: 'detached' })
+    assert.deepEqual(await shown(), first)
+  })
+
   it('shows the last outcome of a schedule in its row, and runs it now', async () => {
     const page = await open(`${server.url}#token=${token}`)
     await page.getByRole('link', { name: 'Schedules' }).click()
@@ -132,6 +198,59 @@ describe('Jobs in the dashboard, in a browser', function () {
     const history = page.getByRole('region', { name: 'History' })
     await history.getByText('CRM answered 500').waitFor()
     assert.deepEqual(await history.locator('.badge').allTextContents(), ['succeeded', 'failed'])
+  })
+
+  it('shows the attempt that a run waits for, and when each attempt really started', async () => {
+    await using cluster = await createTestCluster({ size: 1, logger })
+    const [peer] = cluster.peers
+    await using server = await serveDashboard(peer, { token })
+    let isBroken = false
+    const job = scheduler(peer, 'sync', {
+      schedule: `0 0 1 ${((new Date().getUTCMonth() + 6) % 12) + 1} *`,
+      attempts: 2,
+      backoffMs: 150_000,
+      run: () => isBroken && Promise.reject(new Error('no database')),
+    })
+    const newest = () => scheduleStatus(peer, 'sync').history[0]
+    await cluster.until(() => scheduleStatus(peer, 'sync').next)
+    isBroken = true
+    await job.trigger()
+    await cluster.until(newest)
+    const page = await open(`${server.url}#token=${token}`)
+    await page.getByRole('link', { name: 'Schedules' }).click()
+    await page.getByRole('row', { name: 'sync' }).getByText('Attempt 2 in 2 min').waitFor()
+    await page.getByRole('link', { name: 'sync' }).click()
+    await page.locator('.tiles').getByText('Attempt 2 in 2 min').waitFor()
+    await press(page, 'Run now: sync')
+    await page.getByText(/attempt 2 starts by itself in 2 min.*would run twice/).waitFor()
+    await confirm(page, 'Cancel')
+
+    isBroken = false
+    await cluster.advance(151_000)
+    await cluster.until(() => newest().outcome === 'succeeded')
+    const tile = (label: string) => page.locator('.tile', { hasText: label })
+    await tile('Last success')
+      .getByText(/^\d+ s ago$/)
+      .waitFor()
+    await tile('Last run')
+      .getByText(/^\d+ s ago$/)
+      .waitFor()
+    await page.getByRole('row', { name: 'attempt 2' }).getByText(/^due /).waitFor()
+    await job.stop()
+  })
+
+  it('shows the last success after it has left the history', async () => {
+    await using cluster = await createTestCluster({ size: 1, logger })
+    const [peer] = cluster.peers
+    await using server = await serveDashboard(peer, { token })
+    let runs = 0
+    const run = () => ++runs > 1 && Promise.reject(new Error('no database'))
+    const job = scheduler(peer, 'flaky', { schedule: '* * * * * *', attempts: 1, run })
+    while (runs < 33) await cluster.advance(1_000)
+    await job.stop()
+    assert.ok(scheduleStatus(peer, 'flaky').history.every(({ outcome }) => outcome !== 'succeeded'))
+    const page = await open(`${server.url}#token=${token}#schedules?name=flaky`)
+    await page.locator('.tile', { hasText: /Last success\s*\d+ \w+ ago\s*took/ }).waitFor()
   })
 
   for (const [device, viewport, colorScheme] of [

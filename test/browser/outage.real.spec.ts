@@ -42,6 +42,7 @@ describe('The dashboard in a browser, in an outage', function () {
       const panel = page.getByRole('region', { name: 'Outage' })
       const { revision } = doomed.gamma.inspect().log
       await panel.getByText('2 of 3 voters are missing: alpha, beta.').waitFor()
+      await panel.getByText('The application cannot write, take locks or start jobs.').waitFor()
       await panel.getByText(`voter, revision ${revision}`).waitFor()
       await panel.getByText('quorate recover gamma').waitFor()
       await page.getByText('1 of 3 voters', { exact: true }).waitFor()
@@ -125,7 +126,7 @@ describe('The dashboard in a browser, in an outage', function () {
     await doomed.restartBeta()
     await page.getByText('Live', { exact: true }).waitFor()
     assert.ok(await page.getByRole('button', { name: 'New key' }).isEnabled())
-    assert.doesNotMatch(await page.locator('main').ariaSnapshot(), /stale|quorum/i)
+    assert.doesNotMatch(await page.locator('main').ariaSnapshot(), /stale|quorum|lost/i)
   })
 
   it('keeps the backticks of a name in the advice, and marks only commands as code', async () => {

@@ -6,7 +6,7 @@ import { until } from '@quorate/test-support/until'
 import { Registry } from 'prom-client'
 import type { Peer } from 'quorate'
 import { openTelemetryMetrics, prometheusMetrics } from 'quorate/metrics'
-import { type JobEvent, queue, scheduler, scheduleStatus } from 'quorate/recipes'
+import { type JobEvent, queue, scheduleNames, scheduler, scheduleStatus } from 'quorate/recipes'
 import { createTestCluster, type TestCluster } from 'quorate/testing'
 import { failItems, failOnce, shareShards } from '../integration/dashboard/jobs-fixture.ts'
 
@@ -137,11 +137,35 @@ describe('The metrics of jobs', function () {
     }
     const text = await registry.metrics()
     assert.equal(valuesIn(text, 'job_runs_total', peer.name, 'failed').length, 101)
-    assert.deepEqual(valuesIn(text, 'job_runs_total', '(other)', 'failed'), [30])
+    assert.deepEqual(valuesIn(text, 'job_runs_total', '(other)', 'failed'), [30, 0])
     assert.equal(valuesIn(text, 'job_duration_seconds_count').length, 101)
-    assert.equal(valuesIn(text, 'queue_items', peer.name, 'waiting').length, 100)
+    assert.equal(valuesIn(text, 'queue_items', peer.name, 'waiting').length, 101)
+    assert.deepEqual(valuesIn(text, 'queue_items', peer.name, '(other)', 'waiting'), [30])
     assert.deepEqual(valuesIn(text, 'job_omitted_names', peer.name), [30])
     assert.doesNotMatch(text, /n{101}/)
+  })
+
+  it('sum the jobs after the hundredth name, so that their failures show', async () => {
+    const names = Array.from({ length: 1_000 }, (_, i) => `a-${i}`)
+    await Promise.all([...names, '(other)'].map((name) => queue(peer, name).text.put('')))
+    for (const name of names.slice(0, 110)) scheduler(peer, name, { schedule: '@yearly', run() {} })
+    await until('all are stored', () => scheduleNames(peer).length === 110)
+    await queue(peer, 'empty').pause()
+    const rest = (metric: string, ...labels: string[]) =>
+      read(metric, peer.name, '(other)', ...labels)
+    assert.deepEqual(await rest('job_runs_total', 'failed'), [0, 0])
+    assert.deepEqual(await rest('schedule_last_run_failed'), [0])
+
+    await failItems(peer, 'zeta', ['a', 'b'], 'broken')
+    await failOnce(peer, 'zeta', 'broken')
+    const text = await registry.metrics()
+    const summed = (metric: string, ...labels: string[]) =>
+      valuesIn(text, metric, peer.name, '(other)', ...labels)
+    assert.deepEqual(summed('queue_items'), [901, 0, 0, 2])
+    assert.deepEqual(summed('queue_paused'), [0])
+    assert.deepEqual(summed('schedule_last_run_failed'), [1])
+    assert.deepEqual(summed('job_runs_total', 'failed'), [2, 1])
+    assert.equal(valuesIn(text, 'queue_workers', peer.name).length, 101)
   })
 
   it('give two scrapes at once the same values', async () => {

@@ -8,6 +8,7 @@ import {
   maxTimerMs,
   silentLogger,
   startPeer,
+  unlessAborted,
 } from '@quorate/peer/internal'
 import type { Replica } from '@quorate/replicated-state'
 import type { Command } from 'commander'
@@ -125,12 +126,20 @@ export class CommandContext {
     return { peer, copy }
   }
 
+  /** Stops the observer, and starts one without a log. That also tries the addresses `seeds`. */
+  async replaceObserver(seeds: string[]): Promise<Peer> {
+    // The next one may need the same port.
+    await unlessAborted(Promise.allSettled([this.#observer?.stop()]), this.signal)
+    return (await this.#observe({ defersLog: false, seeds })).peer
+  }
+
   get joinOptions(): JoinOptions {
     return { timeoutMs: this.flags.timeout, signal: this.signal, output: this.output }
   }
 
   /** Starts the observer. `requireFound` throws if it knows no peer of the cluster. */
-  async #observe({ defersLog, scope }: Scoped & { defersLog: boolean }): Promise<Observer> {
+  async #observe(how: Scoped & { defersLog: boolean; seeds?: string[] }): Promise<Observer> {
+    const { defersLog, scope, seeds } = how
     const flags = observerFlags(this.#program)
     const problems = new Map<string, string>()
     let waiting = 'waiting for a network'
@@ -144,12 +153,14 @@ export class CommandContext {
     }
     const options = await peerOptionsOf(flags)
     requireSecretBeyondLoopback(options)
+    const known = options.discovery?.seeds ?? []
+    const more = seeds && { discovery: { ...options.discovery, seeds: [...known, ...seeds] } }
     const logger = { ...log, warn }
     const reason = () => new Failure(exitCodes.unavailable, `timed out ${waiting}`)
     // Lifelines would free the lock of a killed `quorate lock` while its program still runs.
     const own = { voter: false, crashEvidence: 'off', metadata: commandMetadata, logger } as const
     const peer = await withDeadline({ ms: flags.timeout, signal: this.signal, reason }, (signal) =>
-      this.start({ ...options, ...own }, signal),
+      this.start({ ...options, ...more, ...own }, signal),
     )
     this.#observer = peer
     if (defersLog || scope) internalsOf(peer)?.observer.deferLog(defersLog, scope)

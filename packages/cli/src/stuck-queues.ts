@@ -56,6 +56,10 @@ export async function readEach<Job, Facts>(
   return all
 }
 
+export function isFailing({ failed, lacksWorker, overdue }: QueueFacts): boolean {
+  return failed > 0 || lacksWorker || overdue.length > 0
+}
+
 export function warningsOf(facts: QueueFacts, nowMs: number, line: CommandLine): QueueWarning[] {
   return [
     ...(facts.isPaused && facts.waiting > 0 ? [paused(facts, line)] : []),

@@ -79,9 +79,12 @@ describe("doctor's warnings about failed jobs", function () {
     await cluster.advance(49 * hourMs)
     const failing = report(() => Promise.reject(new Error('no database')), options)
     await cluster.until(() => scheduleStatus(peer, 'report').history[0].outcome === 'failed')
-    assert.deepEqual(await commands(), ['schedules report --run-now'])
+    assert.match((await warnings())[0].remedy, /attempt \d+ starts by itself/)
+    assert.deepEqual(await commands(), [undefined])
     await failing.stop()
     await cluster.until(() => scheduleStatus(peer, 'report').peers === 0)
+    assert.deepEqual(await commands(), ['schedules report --run-now'])
+    await cluster.advance(25 * hourMs)
     assert.deepEqual(await commands(), [])
   })
 

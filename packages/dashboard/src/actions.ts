@@ -110,7 +110,8 @@ async function write(
     const { code } = error as { code?: string }
     if (code !== 'ERR_QUORATE_VERSION_MISMATCH' && code !== 'ERR_QUORATE_KEY_MISSING') throw error
     const isThere = revision === 0 && code === 'ERR_QUORATE_VERSION_MISMATCH'
-    const problem = isThere ? 'exists already' : 'has changed since you opened it'
+    const change = state.local.get(path) === undefined ? 'was deleted' : 'has changed'
+    const problem = isThere ? 'exists already' : `${change} since you opened it`
     throw new HttpError(409, `the key ${problem}; nothing was written`)
   }
 }

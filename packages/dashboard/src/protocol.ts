@@ -30,6 +30,9 @@ export interface Views {
 
 export interface Overview extends Fresh {
   readonly cluster: string
+  /** The position of the keys that the views show. */
+  readonly cursor: Cursor
+  readonly loss: DataLoss | undefined
   /** The id of the peer that serves the page. */
   readonly self: string
   /** The server's wall clock. Like every time here, it is in milliseconds since 1970. */
@@ -62,6 +65,22 @@ export interface Overview extends Fresh {
   readonly actions: readonly string[]
 }
 
+export interface Cursor {
+  /** The cluster's id; empty if it is unknown. */
+  readonly cluster: string
+  readonly epoch: number
+  readonly revision: number
+}
+
+/** The cluster with the id `cluster` has replaced an earlier one. */
+export interface DataLoss {
+  readonly cluster: string
+  /** When that was noticed. */
+  readonly at: number
+  /** Whether it is known to lack writes. */
+  readonly isCertain: boolean
+}
+
 /** `peers` has the names of the peers that tell of it. */
 export type RiskRow = Readonly<Record<'name' | 'warning' | 'remedy' | 'peers', string>>
 
@@ -81,7 +100,7 @@ export interface PeerRow {
   readonly position?: Pick<ReachablePeer, 'revision' | 'log' | 'note'> | undefined
   /** As JSON; empty if there is none. */
   readonly metadata: string
-  /** Set for a running `quorate` command, unless it serves this page. One that has ended has no row. */
+  /** Set for a running `quorate` command. One that has ended has no row. */
   readonly isCommand?: true
   /** The labels of the application's own actions on this peer. */
   readonly actions: readonly string[]
@@ -225,8 +244,11 @@ export interface QueueRow extends JobRow {
 }
 
 export interface QueueDetails extends QueueRow {
-  /** The newest few. */
+  /** One page of them, newest first. */
   readonly failedItems: readonly FailedItemRow[]
+  /** That page, from 0, and how many there are. */
+  readonly page: number
+  readonly pages: number
 }
 
 export interface FailedItemRow {
@@ -272,10 +294,13 @@ export interface ScheduleRow extends JobRow {
   readonly running:
     | { readonly startedAt: number; readonly peer: string; readonly isDead: boolean }
     | undefined
+  /** The attempt that a run waits for. */
+  readonly retry: { readonly attempt: number; readonly startsAt: number } | undefined
   /** How many peers have a scheduler for it. */
   readonly peers: number
   /** The newest entry of the whole history that was not skipped. */
   readonly lastRun: RunRow | undefined
+  readonly lastSuccess: RunRow | undefined
   /** Newest first. A list has only the first few. */
   readonly history: readonly RunRow[]
 }
@@ -283,6 +308,8 @@ export interface ScheduleRow extends JobRow {
 export interface RunRow {
   /** When it was due. */
   readonly at: number
+  /** Undefined if it was skipped, or its start was not recorded. */
+  readonly startedAt: number | undefined
   readonly outcome: 'succeeded' | 'failed' | 'interrupted' | 'skipped'
   /** Such as `attempt 2`; often empty. */
   readonly note: string

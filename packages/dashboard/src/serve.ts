@@ -23,6 +23,8 @@ export interface DashboardServer extends AsyncDisposable {
   readonly url: string
   /** Closes the port and all connections. The peer keeps running. */
   close: () => Promise<void>
+  /** @internal Serves from another peer. Requests wait for it. */
+  follow: (next: Promise<Peer>) => Promise<Peer>
 }
 
 /** Leaves file descriptors for the peer, however many connections a client opens. */
@@ -85,6 +87,7 @@ export async function serveDashboard(
   return {
     url: urlOf(server.address() as AddressInfo) + signIn,
     close,
+    follow: dashboard.follow,
     [Symbol.asyncDispose]: close,
   }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { setTimeout as delay } from 'node:timers/promises'
-import { queue, scheduleStatus } from '@quorate/recipes'
+import { queue, scheduler, scheduleStatus } from '@quorate/recipes'
 import { bootstrapPeers, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import type { Member, Peer } from 'quorate'
@@ -41,6 +41,7 @@ describe('The commands for jobs', function () {
 
   it('warn of a missing worker and a hung handler, and leave the exit code alone', async () => {
     await queue(peer, 'exports').text.put('rows')
+    await queue(peer, 'calm').text.put('later', { delayMs: 3_600_000 })
     const polled = queue(peer, 'polled').text
     await polled.put('again and again')
     let isPolling = true
@@ -65,6 +66,7 @@ describe('The commands for jobs', function () {
     assert.match(listing.stdout, /^Warning: the queue exports has 1 waiting item and no worker/m)
     assert.match(listing.stdout, /march\\u001b\[2J has run for \d+s on p1 \(timeoutMs: 1\)/)
     assert.doesNotMatch(listing.stdout, /queue polled/)
+    assert.match(listing.stdout, /^imports .*^calm /ms)
     assert.equal(imports.overdue[0].id, 'march\x1b[2J')
   })
 
@@ -121,7 +123,18 @@ describe('The commands for jobs', function () {
 
   it('say whether a schedule ran, and run it now', async () => {
     await failOnce(peer, 'report', 'CRM answered 500')
+    const fail = () => Promise.reject(new Error('no database'))
+    const yearly = { schedule: `0 0 1 ${((new Date().getUTCMonth() + 6) % 12) + 1} *` }
+    scheduler(peer, 'calm', { ...yearly, run() {} })
+    await scheduler(peer, 'sync', {
+      ...yearly,
+      run: fail,
+      attempts: 2,
+      backoffMs: 600_000,
+    }).trigger()
+    await until('it has failed', () => scheduleStatus(peer, 'sync').history.length === 1)
     const { stdout } = await run(peer, 'schedules')
+    assert.match(stdout, /^report .*\nsync .* failed +attempt 2 at \d{4}-.*\ncalm /m)
     assert.match(stdout, /^report +0 0 1 \d+ \*.* failed +\d{4}-\S+ +.*CRM answered 500$/m)
     assert.equal((await run(peer, 'schedules', 'report', '--run-now')).code, 0)
     await until('it has run', () => scheduleStatus(peer, 'report').history.length === 2)

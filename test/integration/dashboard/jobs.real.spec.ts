@@ -37,7 +37,12 @@ describe('Dashboard: queues, schedules and shards', function () {
   it('counts the items of a queue, and retries and removes a failed item once', async () => {
     await failItems(worker, 'a/mail', ['one', 'two'], 'no such mailbox')
     await queue(worker, 'a/mail').text.put('later', { delayMs: 3_600_000 })
-    const { failedItems, ...counts } = await read({ view: 'queue', name: 'a/mail' })
+    const {
+      failedItems,
+      page: _,
+      pages: __,
+      ...counts
+    } = await read({ view: 'queue', name: 'a/mail' })
     assert.deepEqual((await read({ view: 'queues' })).rows, [counts])
     assert.deepEqual([counts.waiting, counts.delayed, counts.active, counts.failed], [0, 1, 0, 2])
     const item = failedItems.find(({ id }: { id: string }) => id === 'one')
@@ -121,6 +126,8 @@ describe('Dashboard: queues, schedules and shards', function () {
     assert.deepEqual(names(await read({ view: 'queues', filter: 'Q119' })), ['q119'])
     const { failed, failedItems } = await read({ view: 'queue', name: 'zebra' })
     assert.deepEqual([failed, failedItems.length], [55, 50])
+    for (const [page, length] of Object.entries({ 1: 5, 99: 5, '-1': 50, nonsense: 50 }))
+      assert.equal((await read({ view: 'queue', name: 'zebra', page })).failedItems.length, length)
   })
 
   it('shows jobs without a quorum', async () => {

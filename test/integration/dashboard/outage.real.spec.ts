@@ -77,6 +77,24 @@ describe('The dashboard in an outage', function () {
     assert.doesNotMatch(texts, /was elected/)
   })
 
+  it('remembers a recovery from one survivor, and takes no outage for one', async () => {
+    await using cluster = await createTestCluster()
+    const [first, second, third] = cluster.peers
+    await third!.state.set('/a', bytes('1'))
+    await using dashboard = await serveDashboard(third!)
+    cluster.partition(third!, [first!, second!])
+    await cluster.advance(40_000)
+    cluster.heal()
+    await cluster.advance(20_000)
+    assert.equal((await overviewWith(dashboard.url, undefined)).loss, undefined)
+
+    await Promise.all([cluster.crash(first!), cluster.crash(second!)])
+    await cluster.advance(10_000)
+    await Promise.all([third!.recover({ acceptDataLoss: true }), cluster.advance(20_000)])
+    const { loss } = await overviewWith(dashboard.url, undefined)
+    assert.deepEqual([loss.cluster, loss.isCertain], [third!.state.cursor.cluster, false])
+  })
+
   it('says that its peer has stopped', async () => {
     await using cluster = await createTestCluster({ size: 1 })
     await using dashboard = await serveDashboard(cluster.peers[0]!)

@@ -17,9 +17,9 @@ import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
-import { warningLines, warningsOf, watchQueues } from '../stuck-queues.ts'
+import { isFailing, warningLines, warningsOf, watchQueues } from '../stuck-queues.ts'
 import type { CommandLine } from '../terminal/command-line.ts'
-import { table } from '../terminal/table.ts'
+import { failingFirst, table } from '../terminal/table.ts'
 import { counted, encodeValue, shortened, shownDuration, shownValue } from '../terminal/text.ts'
 
 interface Flags extends StaleFlag {
@@ -119,9 +119,10 @@ function faultLines(view: ReplicaView, queues: readonly QueueFacts[], line: Comm
 async function list({ output, signal, commandLine }: CommandContext, keys: Keys): Promise<void> {
   const { view, marked, refresh } = keys
   const queues = await watchQueues(view, queueNames(view), signal, refresh)
+  const shown = failingFirst(queues, isFailing)
   await output.result(queues.map(summaryOf).map(marked), () => [
-    ...countsTable(queues),
-    ...faultLines(view, queues, commandLine),
+    ...countsTable(shown),
+    ...faultLines(view, shown, commandLine),
   ])
 }
 

@@ -1,13 +1,20 @@
 /** `schedules`: the last and next run of all schedules, the history of one, and running it now. */
 
-import { isTimed, noteOf, recipeScope, type ScheduleFacts, scheduleFacts } from '@quorate/inspect'
+import {
+  isTimed,
+  noteOf,
+  recipeScope,
+  type ScheduleFacts,
+  scheduleFacts,
+  startOf,
+} from '@quorate/inspect'
 import { type RecipePeer, scheduleNames, triggerSchedule } from '@quorate/recipes'
 import type { Command } from 'commander'
 import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/read.ts'
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
-import { table } from '../terminal/table.ts'
+import { failingFirst, table } from '../terminal/table.ts'
 import { shortened } from '../terminal/text.ts'
 
 type Status = ScheduleFacts & { readonly name: string }
@@ -45,7 +52,7 @@ async function show(
     const all = scheduleNames(view).map((one) => ({ name: one, ...scheduleFacts(view, one) }))
     return await output.result(
       all.map((one) => marked(jsonOf(one))),
-      () => listLines(all),
+      () => listLines(failingFirst(all, isFailing)),
     )
   }
   requireSchedule(view, name)
@@ -77,10 +84,18 @@ function jsonOf(status: Status) {
 
 const timeOf = (date: Date | undefined) => date?.toJSON().replace(/\.\d+Z$/, 'Z')
 
-function nextOf({ next, running, isUnattended }: Status): string | undefined {
+function isFailing({ lastRun, running, isUnattended }: Status): boolean {
+  return (lastRun?.outcome ?? 'succeeded') !== 'succeeded' || running?.isDead || isUnattended
+}
+
+const retryOf = ({ retry }: Status) =>
+  retry && `attempt ${retry.attempt} at ${timeOf(retry.startsAt)}`
+
+function nextOf(status: Status): string | undefined {
+  const { next, running, isUnattended } = status
   if (running?.isDead) return `cut off on ${running.peer} (dead)`
   if (running !== undefined) return `running since ${timeOf(running.startedAt)}`
-  return isUnattended ? 'no peer has it' : timeOf(next)
+  return isUnattended ? 'no peer has it' : (retryOf(status) ?? timeOf(next))
 }
 
 function listLines(all: readonly Status[]): string[] {
@@ -89,7 +104,7 @@ function listLines(all: readonly Status[]): string[] {
     ...all.map((one) => [
       one.name,
       one.schedule,
-      timeOf(one.lastRun?.at),
+      timeOf(one.lastRun && startOf(one.lastRun)),
       one.lastRun?.outcome,
       nextOf(one),
       one.lastRun?.error && shortened(one.lastRun.error, 60),
@@ -97,7 +112,8 @@ function listLines(all: readonly Status[]): string[] {
   ])
 }
 
-function detailLines({ name, schedule, peers, next, running, history }: Status): string[] {
+function detailLines(status: Status): string[] {
+  const { name, schedule, peers, next, running, history } = status
   const facts = table([
     ['Name', name],
     ['Schedule', schedule],
@@ -108,12 +124,14 @@ function detailLines({ name, schedule, peers, next, running, history }: Status):
         ? `on ${running.peer}${running.isDead ? ' (dead)' : ''} since ${timeOf(running.startedAt)}`
         : undefined,
     ],
+    ['Retry', retryOf(status)],
     ['Next', timeOf(next)],
   ])
   const runs = table([
-    ['DUE', 'OUTCOME', 'DURATION', 'PEER', 'ERROR'],
+    ['DUE', 'STARTED', 'OUTCOME', 'DURATION', 'PEER', 'ERROR'],
     ...history.map((run) => [
       timeOf(run.at),
+      run.startedAtMs === undefined ? undefined : timeOf(startOf(run)),
       [run.outcome, noteOf(run)].filter(Boolean).join(', '),
       isTimed(run) ? `${Math.round(run.durationMs)} ms` : undefined,
       run.peer,

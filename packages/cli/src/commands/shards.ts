@@ -7,7 +7,7 @@ import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
-import { table } from '../terminal/table.ts'
+import { failingFirst, table } from '../terminal/table.ts'
 
 export function addShardsCommand(program: Command, context: CommandContext): void {
   program
@@ -29,11 +29,13 @@ function jsonOf(name: string, { count, members, unowned }: ShardFacts) {
 }
 
 async function list(context: CommandContext, { view, marked }: Keys): Promise<void> {
-  const sets = shardNames(view).map((name) => marked(jsonOf(name, shardFacts(view, name))))
-  await context.output.result(sets, () =>
+  const sets = shardNames(view).map((name) => ({ name, ...shardFacts(view, name) }))
+  const shown = failingFirst(sets, ({ unowned, stranded }) => unowned + stranded > 0)
+  const json = sets.map((one) => marked(jsonOf(one.name, one)))
+  await context.output.result(json, () =>
     table([
       ['NAME', 'SHARDS', 'PEERS', 'UNOWNED'],
-      ...sets.map(({ name, count, members, unowned }) => [name, count, members.length, unowned]),
+      ...shown.map(({ name, count, members, unowned }) => [name, count, members.length, unowned]),
     ]),
   )
 }

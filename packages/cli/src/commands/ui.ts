@@ -1,8 +1,10 @@
 /** `ui`: serves the dashboard from an observer. */
-import { aborted } from 'node:util'
+import { unlessAborted } from '@quorate/peer/internal'
 import { type Command, Option } from 'commander'
 import { parseList, parsePort } from '../arguments.ts'
+import { successorOf } from '../connection/successor.ts'
 import type { CommandContext } from '../context.ts'
+import { pause } from '../deadline.ts'
 import { examples } from '../help.ts'
 import { Interrupted } from '../interrupts.ts'
 
@@ -11,6 +13,8 @@ interface Flags {
   readonly host: string
   readonly allowedHosts?: readonly string[]
 }
+
+const lookEveryMs = 500
 
 const tokenHelp = `
 The printed address has a random token that only reads. To allow actions, set
@@ -47,10 +51,19 @@ async function ui(context: CommandContext, flags: Flags): Promise<void> {
   // Other users can see a process's arguments, so the token has no flag.
   const token = process.env.QUORATE_UI_TOKEN
   // A cluster without a quorum is when an operator needs the dashboard most.
-  const dashboard = await serveDashboard(await context.find(), { ...flags, token })
+  let peer = await context.find()
+  const dashboard = await serveDashboard(peer, { ...flags, token })
   const { url } = dashboard
   output.result({ url }, () => [`The dashboard is at ${url}`]).catch(() => {})
-  await aborted(signal, process)
-  await dashboard.close()
-  if (!(signal.reason instanceof Interrupted)) throw signal.reason
+  try {
+    for (;;) {
+      await unlessAborted(pause(lookEveryMs), signal)
+      const seeds = successorOf(peer)
+      if (seeds !== undefined) peer = await dashboard.follow(context.replaceObserver(seeds))
+    }
+  } catch (error) {
+    if (!(signal.reason instanceof Interrupted)) throw error
+  } finally {
+    await dashboard.close()
+  }
 }

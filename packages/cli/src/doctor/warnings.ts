@@ -7,7 +7,8 @@ import { risksIn, viewOf } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { queueNames } from '@quorate/recipes'
 import type { CommandContext } from '../context.ts'
-import { type Warning, warningsOf, watchQueues } from '../stuck-queues.ts'
+import { isFailing, type Warning, warningsOf, watchQueues } from '../stuck-queues.ts'
+import { failingFirst } from '../terminal/table.ts'
 import type { CheckName, Diagnosis } from './diagnosis.ts'
 import type { Examination } from './examination.ts'
 import { failureWarnings } from './failed-jobs.ts'
@@ -33,7 +34,8 @@ export async function jobWarnings(
   // No queue moves without a quorum, which is a problem of its own.
   if (!peer.state.session.isHeld || peer.leader === undefined) return []
   const nowMs = peer.jobs.time.dateNow()
-  return [...queues.flatMap((one) => warningsOf(one, nowMs, context.commandLine)), ...failures]
+  const stuck = failingFirst(queues, isFailing)
+  return [...failures, ...stuck.flatMap((one) => warningsOf(one, nowMs, context.commandLine))]
 }
 
 export function leaderWarnings({ leader, members }: Peer): Warning[] {

@@ -14,3 +14,8 @@ export function table(rows: readonly Row[]): string[] {
     row.map((cell, i) => (i === row.length - 1 ? cell : cell.padEnd(widths[i] ?? 0))).join('  '),
   )
 }
+
+/** Moves the failing entries to the top of a list, and otherwise keeps the order. */
+export function failingFirst<T>(all: readonly T[], isFailing: (one: T) => boolean): T[] {
+  return all.toSorted((a, b) => Number(isFailing(b)) - Number(isFailing(a)))
+}

@@ -1,6 +1,6 @@
 /** The view of the cluster's status and peers. */
 import { type ClusterRisks, isCommand, roleOf, type ZoneNames } from '@quorate/inspect'
-import { type Member, type Peer, realTime } from '@quorate/peer'
+import type { Member, Peer } from '@quorate/peer'
 import { blockedSecondsOf } from '@quorate/peer/internal'
 import type { DashboardOptions, PeerAction } from '../options.ts'
 import type { Outage, Overview, PeerRow, RiskRow } from '../protocol.ts'
@@ -8,20 +8,22 @@ import type { Standing } from './outage-watch.ts'
 
 const collator = new Intl.Collator('en', { numeric: true })
 const maxRisks = 20
+const maxWordings = 3
 
 export function overviewOf(
   peer: Peer,
-  { freshness, outage, state }: Standing,
+  { freshness, outage, state, view }: Standing,
   options: DashboardOptions,
   zones: ZoneNames,
-): Omit<Overview, 'events' | 'samples' | 'risks'> {
+): Omit<Overview, 'events' | 'samples' | 'loss' | 'risks'> {
   const { cluster, term, leader } = peer.inspect()
   const { voters, missing } = outage ?? ownVotersOf(peer)
   const { keys = null, bytes = null } = state?.store ?? {}
   return {
     cluster: cluster.name,
+    cursor: view.state.cursor,
     self: peer.id,
-    now: realTime.dateNow(),
+    now: peer.jobs.time.dateNow(),
     term: outage?.term ?? term,
     leader: leader?.id,
     quorum: {
@@ -54,9 +56,11 @@ function ownVotersOf({ quorum: { voters, missing } }: Peer): Pick<Outage, 'voter
 function peersOf(peer: Peer, outage: Outage | undefined, options: DashboardOptions): PeerRow[] {
   const { voters, missing } = outage ?? ownVotersOf(peer)
   const reached = new Map(outage?.reachable.map((one) => [one.id, one]))
-  const isOtherCommand = (member: Member) => member.id !== peer.id && isCommand(member)
   const isListed = (member: Member) =>
-    !isOtherCommand(member) || member.status === 'alive' || member.status === 'suspect'
+    !isCommand(member) ||
+    member.id === peer.id ||
+    member.status === 'alive' ||
+    member.status === 'suspect'
   const listed = peer.members.list().filter(isListed)
   const members = listed.map((member): PeerRow => {
     const absence = missing?.find(({ id }) => id === member.id)
@@ -73,7 +77,7 @@ function peersOf(peer: Peer, outage: Outage | undefined, options: DashboardOptio
       roundTripMs: peer.members.roundTripMs(member.id),
       position: one && { revision: one.revision, log: one.log, note: one.note },
       metadata: Object.keys(member.metadata).length === 0 ? '' : JSON.stringify(member.metadata),
-      ...(isOtherCommand(member) && { isCommand: true }),
+      ...(isCommand(member) && { isCommand: true }),
       actions: peerActionsFor(member, options).map(({ label }) => label),
     }
   })
@@ -93,7 +97,16 @@ export function peerActionsFor(member: Member, options: DashboardOptions): PeerA
   return (options.peerActions ?? []).filter((action) => action.isOffered?.(member) ?? true)
 }
 
+/** Peers may word one risk differently, for example with the names of their own directories. */
 export function riskRows(risks: ClusterRisks): RiskRow[] {
-  const shown = risks.read().slice(0, maxRisks)
-  return shown.map((risk) => ({ ...risk, peers: risk.peers.map(({ name }) => name).join(', ') }))
+  const groups = [...Map.groupBy(risks.read(), ({ name }) => name)].slice(0, maxRisks)
+  return groups.map(([name, same]) => ({
+    name,
+    peers: same.flatMap(({ peers }) => peers.map((one) => one.name)).join(', '),
+    warning: same
+      .slice(0, maxWordings)
+      .map(({ warning }) => warning)
+      .join('; '),
+    remedy: same[0]?.remedy ?? '',
+  }))
 }

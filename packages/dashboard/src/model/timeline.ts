@@ -15,12 +15,12 @@ const memberEvents = [
 
 export class Timeline {
   readonly #peer: Peer
-  readonly #events: TimelineEvent[] = []
+  readonly #events: TimelineEvent[]
   readonly #removers: (() => void)[] = []
-  #lastId = 0
 
-  constructor(peer: Peer) {
+  constructor(peer: Peer, earlier: readonly TimelineEvent[] = []) {
     this.#peer = peer
+    this.#events = [...earlier]
     const { leader } = peer
     if (leader !== undefined) this.#add('leader', `leads in term ${leader.term}`, leader.name)
     for (const [event, tone, text] of memberEvents) {
@@ -61,7 +61,8 @@ export class Timeline {
   }
 
   #add(tone: TimelineEvent['tone'], text: string, subject?: string): void {
-    this.#events.unshift({ id: ++this.#lastId, at: realTime.dateNow(), tone, subject, text })
+    const id = (this.#events[0]?.id ?? 0) + 1
+    this.#events.unshift({ id, at: realTime.dateNow(), tone, subject, text })
     if (this.#events.length > maxEvents) this.#events.pop()
   }
 }

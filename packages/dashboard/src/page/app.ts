@@ -5,6 +5,7 @@ import { hasToken, type RequestError, setToken } from './api.ts'
 import { sentence } from './format.ts'
 import { ActionButton, Actions } from './parts/actions.ts'
 import { Icon } from './parts/icon.ts'
+import { LossBanner } from './parts/loss.ts'
 import { headlineOf, OutagePanel, Staleness } from './parts/outage.ts'
 import { useRoute } from './route.ts'
 import { recall, remember } from './storage.ts'
@@ -52,8 +53,8 @@ export function App() {
     : outage
       ? ['bad', headlineOf(outage)]
       : ['good', 'Live']
-  // Some services are in gossip, which needs no keys.
-  const isShown = isOfPeers || freshness !== 'unknown' || tab.id === 'services'
+  // Some services are in gossip, which needs no keys. The tab of the keys may have an open editor.
+  const isShown = isOfPeers || freshness !== 'unknown' || tab.id === 'services' || tab.id === 'keys'
   return html`<${Actions} canAct=${overview.canAct} hasQuorum=${outage === undefined}>
     <div class="frame">
       <header class="sidebar">
@@ -85,6 +86,7 @@ export function App() {
           </div>
         </div>
         <${Banner} error=${error} />
+        <${LossBanner} key=${overview.cluster} overview=${overview} />
         ${outage && html`<${OutagePanel} overview=${overview} outage=${outage} isOpen=${isOfPeers} />`}
         ${outage && !isOfPeers && html`<${Staleness} what=${tab.title} source=${overview.source} />`}
         ${isShown && html`<${tab.view} key=${tab.id + path + name} overview=${overview} path=${path} name=${name} />`}

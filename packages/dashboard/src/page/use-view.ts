@@ -3,7 +3,7 @@ import type { Fresh, Views } from '../protocol.ts'
 import { type RequestError, read } from './api.ts'
 
 export interface Live<Data> {
-  /** The last answer. It stays while requests fail. */
+  /** The last answer. It stays while requests fail, unless its subject is gone. */
   readonly data: Data | undefined
   readonly error: RequestError | undefined
   readonly refresh: () => void
@@ -27,9 +27,10 @@ export function useView<Name extends keyof Views>(
       try {
         const data = isFirst || !document.hidden ? await read(view, query) : undefined
         if (isActive && data !== undefined) setAnswer({ data })
-      } catch (error) {
-        if (isActive) setAnswer((last) => ({ ...last, error: error as RequestError }))
-        if ((error as RequestError).status === 401) return
+      } catch (thrown) {
+        const error = thrown as RequestError
+        if (isActive) setAnswer((last) => ({ ...(error.status !== 404 && last), error }))
+        if (error.status === 401) return
       }
       // A view that is costly for the server is asked for less often.
       const delayMs = Math.min(5_000, Math.max(intervalMs, 4 * (performance.now() - startedAt)))

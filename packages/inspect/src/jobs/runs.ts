@@ -15,3 +15,8 @@ export function noteOf({ count, attempt, isTriggered }: ScheduleRun): string {
 export function isTimed({ outcome, durationMs }: ScheduleRun): boolean {
   return durationMs > 0 || outcome === 'succeeded' || outcome === 'failed'
 }
+
+/** When the attempt began. For an entry that does not record that, when it was due. */
+export function startOf({ at, startedAtMs }: ScheduleRun): Date {
+  return startedAtMs === undefined ? at : new Date(startedAtMs)
+}

@@ -8,19 +8,17 @@ export interface ScheduleFacts extends Omit<ScheduleStatus, 'running'> {
     | undefined
   /** The newest entry of the history that was not skipped. */
   readonly lastRun: ScheduleRun | undefined
-  readonly lastSuccess: ScheduleRun | undefined
   /** Whether a run is planned, but no peer has a scheduler for it. */
   readonly isUnattended: boolean
 }
 
 export function scheduleFacts(view: ReplicaView, name: string): ScheduleFacts {
   const status = scheduleStatus(view, name)
-  const { next, running, peers, history } = status
+  const { next, retry, running, peers, history } = status
   return {
     ...status,
     running: running && { ...running, isDead: view.isDeadName(running.peer) },
     lastRun: history.find(({ outcome }) => outcome !== 'skipped'),
-    lastSuccess: history.find(({ outcome }) => outcome === 'succeeded'),
-    isUnattended: next !== undefined && peers === 0,
+    isUnattended: (next ?? retry) !== undefined && peers === 0,
   }
 }

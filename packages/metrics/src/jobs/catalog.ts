@@ -58,7 +58,7 @@ export const jobMetrics: readonly JobMetric[] = [
   {
     name: 'quorate.job.omitted_names',
     kind: 'gauge',
-    help: 'Queues, schedules and sets of shards that have no gauges, because there are too many.',
+    help: 'Queues, schedules and sets of shards that have no gauges of their own, because there are too many.',
     labels: [],
     rows: ({ omitted }) => [[omitted]],
   },

@@ -12,12 +12,16 @@ export interface JobCount {
 
 export class JobCounts {
   readonly #counts = { queue: new Map<string, JobCount>(), schedule: new Map<string, JobCount>() }
+  /** The labels of the latest gauges. A rule that joins a counter to a gauge needs the same on both. */
+  readonly #gauged = { queue: new Set<string>(), schedule: new Set<string>() }
 
   /** Returns the labels under which it counted the event. */
   add({ kind, name, outcome, count, isTimeout }: JobEvent): { kind: string; name: string } {
     const counts = this.#counts[kind]
     const own = labelOf(name)
-    const label = counts.has(own) || counts.size < maxNames ? own : otherNames
+    const isSummed = this.#gauged[kind].has(otherNames) && !this.#gauged[kind].has(own)
+    const hasSpace = counts.has(own) || counts.size - Number(counts.has(otherNames)) < maxNames
+    const label = hasSpace && !isSummed ? own : otherNames
     const counted = counts.get(label) ?? zeroCount(kind, label)
     counts.set(label, counted)
     counted.runs[outcome] = (counted.runs[outcome] ?? 0) + count
@@ -31,9 +35,14 @@ export class JobCounts {
    */
   list(kind: JobEvent['kind'], known: readonly { readonly name: string }[]): JobCount[] {
     const counts = this.#counts[kind]
-    const idle = known.filter(({ name }) => !counts.has(name))
-    const zeros = idle.slice(0, Math.max(0, maxNames - counts.size))
-    return [...counts.values(), ...zeros.map(({ name }) => zeroCount(kind, name))]
+    const names = known.map(({ name }) => name)
+    // Without a quorum, there are no gauges.
+    if (names.length > 0) this.#gauged[kind] = new Set(names)
+    const space = maxNames - counts.size + Number(counts.has(otherNames))
+    const idle = names.filter((name) => name !== otherNames && !counts.has(name))
+    const needsOther = idle.length >= space && !counts.has(otherNames)
+    const zeros = [...idle.slice(0, space), ...(needsOther ? [otherNames] : [])]
+    return [...counts.values(), ...zeros.map((name) => zeroCount(kind, name))]
   }
 }
 

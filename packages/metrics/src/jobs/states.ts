@@ -10,14 +10,18 @@ import {
 } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { queueNames, scheduleNames, shardNames } from '@quorate/recipes'
-import { labelOf, maxNames } from './names.ts'
+import { labelOf, maxNames, otherNames } from './names.ts'
+
+type QueueState = ReturnType<typeof queueState>
+type ScheduleState = ReturnType<typeof scheduleState>
+type ShardState = ReturnType<typeof shardState>
 
 /** Each `name` is the value of a label. */
 export interface JobStates {
-  readonly queues: readonly ReturnType<typeof queueState>[]
-  readonly schedules: readonly ReturnType<typeof scheduleState>[]
-  readonly shardSets: readonly ReturnType<typeof shardState>[]
-  /** How many names are left out. */
+  readonly queues: readonly QueueState[]
+  readonly schedules: readonly ScheduleState[]
+  readonly shardSets: readonly ShardState[]
+  /** How many names have no state of their own. */
   readonly omitted: number
 }
 
@@ -26,28 +30,33 @@ export async function readJobStates(peer: Peer): Promise<JobStates> {
   if (!peer.quorum.isAvailable) return { queues: [], schedules: [], shardSets: [], omitted: 0 }
   const pacer = new Pacer()
   let omitted = 0
-  async function each<T>(names: string[], read: (name: string) => T) {
-    const states: T[] = []
-    for (const name of names.slice(0, maxNames)) {
+  const view = viewOf(peer)
+  async function each<State>(
+    names: readonly string[],
+    read: (view: ReplicaView, name: string) => State,
+    sum: (states: readonly State[]) => State,
+  ): Promise<State[]> {
+    const states: State[] = []
+    for (const name of names) {
       await pacer.pace()
       try {
-        states.push(read(name))
+        states.push(read(view, name))
       } catch {
         // One name that cannot be read must not fail the scrape of the application's registry.
       }
     }
+    const rest = states.splice(maxNames)
     omitted += names.length - states.length
-    return states
+    return rest.length === 0 ? states : [...states, sum(rest)]
   }
-  const view = viewOf(peer)
-  const queues = await each(queueNames(peer), (name) => queueState(view, name))
-  const schedules = await each(scheduleNames(peer), (name) => scheduleState(view, name))
-  const shardSets = await each(shardNames(peer), (name) => shardState(view, name))
+  const queues = await each(queueNames(peer), queueState, sumOfQueues)
+  const schedules = await each(scheduleNames(peer), scheduleState, sumOfSchedules)
+  const shardSets = await each(shardNames(peer), shardState, sumOfShards)
   return { queues, schedules, shardSets, omitted }
 }
 
 function queueState(view: ReplicaView, name: string) {
-  const { workers, overdue, ...facts } = queueFacts(view, name)
+  const { workers, overdue, isUndecided: _, ...facts } = queueFacts(view, name)
   return { ...facts, name: labelOf(name), workers: workers.length, overdue: overdue.length }
 }
 
@@ -67,4 +76,46 @@ function scheduleState(view: ReplicaView, name: string) {
 function shardState(view: ReplicaView, name: string) {
   const { count, unowned, own } = shardFacts(view, name)
   return { name: labelOf(name), count, unowned, own }
+}
+
+// A sum shows the worst of its states, so that an alert on it fires if it would for one of them.
+
+function sumOfQueues(all: readonly QueueState[]): QueueState {
+  return {
+    name: otherNames,
+    ...totals(all, ['waiting', 'delayed', 'active', 'failed', 'workers', 'overdue']),
+    // The pause of an empty queue must not pair with the items of another.
+    isPaused: all.some(({ isPaused, waiting }) => isPaused && waiting > 0),
+    lacksWorker: all.some(({ lacksWorker }) => lacksWorker),
+  }
+}
+
+function sumOfSchedules(all: readonly ScheduleState[]): ScheduleState {
+  // A schedule that runs is not overdue.
+  const idle = all.filter(({ runningSeconds }) => runningSeconds === 0)
+  return {
+    name: otherNames,
+    peers: least(all.map(({ peers }) => peers)) ?? 0,
+    hasFailed: all.some(({ hasFailed }) => hasFailed),
+    runningSeconds: all.reduce((most, one) => Math.max(most, one.runningSeconds), 0),
+    nextSeconds: least(idle.map(({ nextSeconds }) => nextSeconds)),
+    lastSuccessSeconds: least(all.map(({ lastSuccessSeconds }) => lastSuccessSeconds)),
+  }
+}
+
+function sumOfShards(all: readonly ShardState[]): ShardState {
+  return { name: otherNames, ...totals(all, ['count', 'unowned', 'own']) }
+}
+
+function totals<Field extends string>(
+  all: readonly NoInfer<Record<Field, number>>[],
+  fields: readonly Field[],
+): Record<Field, number> {
+  const total = (field: Field) => [field, all.reduce((sum, one) => sum + one[field], 0)]
+  return Object.fromEntries(fields.map(total))
+}
+
+function least(values: readonly (number | undefined)[]): number | undefined {
+  const known = values.filter((value) => value !== undefined)
+  return known.length === 0 ? undefined : known.reduce((a, b) => Math.min(a, b))
 }

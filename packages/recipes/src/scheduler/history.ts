@@ -24,12 +24,16 @@ export interface ScheduleRun {
   readonly count: number
   /** Whether `trigger()` asked for it. */
   readonly isTriggered: boolean
+  /** @internal When the attempt began, in milliseconds since 1970, if that was recorded. */
+  readonly startedAtMs?: number
 }
 
 export type HistoryEntry = Omit<ScheduleRun, 'at'> & { readonly at: number }
 
 export interface History {
   readonly entries: readonly HistoryEntry[]
+  /** It stays when `entries` has dropped it. */
+  readonly lastSuccess: HistoryEntry | undefined
   /** Every skipped occurrence up to this time has been counted. */
   readonly skippedUntil: number | undefined
 }
@@ -40,9 +44,11 @@ export const maxHistoryBytes = 12 * 1_024
 const maxErrorLength = 500
 
 export function readHistory(local: Local, keys: ScheduleKeys): History {
-  const { entries, skippedUntil } = recordIn(local.get(keys.history)?.value) ?? {}
+  const { entries, lastSuccess, skippedUntil } = recordIn(local.get(keys.history)?.value) ?? {}
+  const runs = Array.isArray(entries) ? entries.slice(0, maxEntries).flatMap(decodeEntry) : []
   return {
-    entries: Array.isArray(entries) ? entries.slice(0, maxEntries).flatMap(decodeEntry) : [],
+    entries: runs,
+    lastSuccess: runs.find(isSuccess) ?? decodeEntry(lastSuccess ?? null)[0],
     skippedUntil: isInstant(skippedUntil) ? skippedUntil : undefined,
   }
 }
@@ -65,7 +71,7 @@ export function withEntry(
 }
 
 /** Drops the oldest entries that do not fit. */
-export function encodeHistory({ entries, skippedUntil }: History): Uint8Array {
+export function encodeHistory({ entries, lastSuccess, skippedUntil }: History): Uint8Array {
   const stored = entries.map(({ attempt, count, isTriggered, ...others }) => ({
     ...others,
     ...(attempt !== 1 && { attempt }),
@@ -73,19 +79,26 @@ export function encodeHistory({ entries, skippedUntil }: History): Uint8Array {
     ...(isTriggered && { isTriggered }),
   }))
   for (; ; stored.pop()) {
-    const bytes = encodeJson({ entries: stored, skippedUntil } as Json)
+    const dropped = stored.some(isSuccess) ? undefined : lastSuccess
+    const bytes = encodeJson({ entries: stored, lastSuccess: dropped, skippedUntil } as Json)
     if (bytes.length <= maxHistoryBytes) return bytes
   }
 }
 
+function isSuccess({ outcome }: Pick<HistoryEntry, 'outcome'>): boolean {
+  return outcome === 'succeeded'
+}
+
 /** The entry for an attempt whose peer has not recorded its end. */
-export function cutOffEntry({ at, peer, attempt, isTriggered }: StoredRun): HistoryEntry {
+export function cutOffEntry(run: StoredRun): HistoryEntry {
+  const { at, peer, attempt, isTriggered, startedAt: startedAtMs } = run
   const error = `${peer} stopped or lost its session during the run`
-  return { at, outcome: 'interrupted', error, durationMs: 0, peer, attempt, count: 1, isTriggered }
+  const outcome = 'interrupted'
+  return { at, outcome, error, durationMs: 0, peer, attempt, count: 1, isTriggered, startedAtMs }
 }
 
 function decodeEntry(stored: Json): HistoryEntry[] {
-  const { at, outcome, error, durationMs, peer, attempt, count, isTriggered } =
+  const { at, outcome, error, durationMs, peer, attempt, count, isTriggered, startedAtMs } =
     recordOf(stored) ?? {}
   const known = outcomes.find((one) => one === outcome)
   if (!isInstant(at) || known === undefined || typeof peer !== 'string') return []
@@ -98,6 +111,7 @@ function decodeEntry(stored: Json): HistoryEntry[] {
     attempt: typeof attempt === 'number' ? attempt : 1,
     count: typeof count === 'number' ? count : 1,
     isTriggered: isTriggered === true,
+    ...(isInstant(startedAtMs) && { startedAtMs }),
   }
   return [entry]
 }

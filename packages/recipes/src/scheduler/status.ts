@@ -19,6 +19,10 @@ export interface ScheduleStatus {
   readonly peers: number
   /** The latest runs, newest first. */
   readonly history: ScheduleRun[]
+  /** @internal The attempt that a run waits for, and when that starts. */
+  readonly retry?: { readonly attempt: number; readonly startsAt: Date }
+  /** @internal The latest success, also if `history` has dropped it. */
+  readonly lastSuccess?: ScheduleRun
 }
 
 /** Lists the schedules that a peer has now, or whose record is still stored, sorted by name. */
@@ -34,7 +38,7 @@ export function scheduleStatus(peer: RecipePeer, name: string): ScheduleStatus {
   const keys = keysOf(name)
   const { last, schedule } = recordIn(local.get(keys.record)?.value) ?? {}
   const rule = storedRule(schedule)
-  const { entries, skippedUntil = Number.NEGATIVE_INFINITY } = readHistory(local, keys)
+  const { entries, lastSuccess, skippedUntil = Number.NEGATIVE_INFINITY } = readHistory(local, keys)
   const next = rule && isInstant(last) ? nextOfRule(rule, Math.max(last, skippedUntil)) : undefined
   const candidates = candidatesOf(local, keys)
   const stored = readRun(local, keys)
@@ -50,5 +54,9 @@ export function scheduleStatus(peer: RecipePeer, name: string): ScheduleStatus {
       : undefined,
     peers: new Set(candidates.map(({ peer }) => peer)).size,
     history: all.map((entry) => ({ ...entry, at: new Date(entry.at) })),
+    ...(stored?.retryAt !== undefined && {
+      retry: { attempt: stored.attempt + 1, startsAt: new Date(stored.retryAt) },
+    }),
+    ...(lastSuccess && { lastSuccess: { ...lastSuccess, at: new Date(lastSuccess.at) } }),
   }
 }

@@ -20,9 +20,9 @@ import type {
 } from '../../protocol.ts'
 import { cut } from '../cut.ts'
 import { excerptOf } from '../keys.ts'
-import { listRows } from './rows.ts'
+import { listRows, requireName } from './rows.ts'
 
-const maxFailedItems = 50
+const failedPerPage = 50
 const maxOtherItems = 20
 const maxWorkers = 64
 const maxValueBytes = 1_024
@@ -54,8 +54,14 @@ function problemOf({ failed, isPaused, lacksWorker, overdue }: QueueFacts): Prob
   return { tone: failed + overdue.length > 0 ? 'bad' : 'warning', text: texts.join(', ') }
 }
 
-export function queueDetails({ peer }: Reading, name: string): QueueDetails {
-  const items = itemsOf(peer, name, { state: 'failed', limit: maxFailedItems })
+/** A `wanted` page that does not exist gives the nearest one, because retries shorten the list. */
+export function queueDetails({ peer }: Reading, name: string, wanted: number): QueueDetails {
+  requireName('queue', name, queueNames(peer))
+  const row = queueRow(peer, name)
+  const pages = Math.ceil(row.failed / failedPerPage)
+  const page = Math.max(0, Math.min(Math.trunc(wanted) || 0, pages - 1))
+  const limit = (page + 1) * failedPerPage
+  const items = itemsOf(peer, name, { state: 'failed', limit }).slice(page * failedPerPage)
   const failedItems = items.map(({ id = '', value, error = '', attempts, failedAt }) => ({
     id,
     value: excerptOf(value, maxValueBytes),
@@ -63,7 +69,7 @@ export function queueDetails({ peer }: Reading, name: string): QueueDetails {
     attempts,
     failedAt,
   }))
-  return { ...queueRow(peer, name), failedItems }
+  return { ...row, failedItems, page, pages }
 }
 
 export function queueContents({ peer }: Reading, name: string): QueueContents {

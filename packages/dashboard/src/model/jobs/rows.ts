@@ -1,6 +1,7 @@
 /** Reads a bounded number of queues, schedules or sets of shards, and prefers those with a problem. */
 
 import type { Reading } from '@quorate/inspect'
+import { HttpError } from '../../http/http-error.ts'
 import type { JobRow, Listing } from '../../protocol.ts'
 import { matches } from '../recipe-keys.ts'
 
@@ -36,6 +37,11 @@ export async function listRows<Row extends JobRow>(
   const all = await readRows(reading, wanted, rowOf)
   const shown = new Set(all.toSorted(byUrgency).slice(0, maxRows))
   return { rows: all.filter((row) => shown.has(row)), hasMore: wanted.length > maxRows }
+}
+
+/** The status of an unknown name looks like that of an idle job. */
+export function requireName(kind: string, name: string, names: readonly string[]): void {
+  if (!names.includes(name)) throw new HttpError(404, `there is no ${kind} of this name`)
 }
 
 export function byUrgency(a: JobRow, b: JobRow): number {

@@ -11,7 +11,7 @@ import {
 import { type ScheduleRun, scheduleNames } from '@quorate/recipes'
 import type { Listing, Problem, RunRow, ScheduleRow } from '../../protocol.ts'
 import { cut } from '../cut.ts'
-import { listRows } from './rows.ts'
+import { listRows, requireName } from './rows.ts'
 
 const maxListedRuns = 10
 const maxListedErrorLength = 200
@@ -29,9 +29,14 @@ export function listSchedules(reading: Reading, filter: string): Promise<Listing
   })
 }
 
+export function scheduleDetails({ peer }: Reading, name: string): ScheduleRow {
+  requireName('schedule', name, scheduleNames(peer))
+  return scheduleRow(peer, name)
+}
+
 export function scheduleRow(peer: ReplicaView, name: string): ScheduleRow {
   const facts = scheduleFacts(peer, name)
-  const { schedule, next, running, peers, lastRun, history } = facts
+  const { schedule, next, running, retry, peers, lastRun, lastSuccess, history } = facts
   return {
     name,
     schedule,
@@ -41,8 +46,10 @@ export function scheduleRow(peer: ReplicaView, name: string): ScheduleRow {
       peer: running.peer,
       isDead: running.isDead,
     },
+    retry: retry && { attempt: retry.attempt, startsAt: retry.startsAt.getTime() },
     peers,
     lastRun: lastRun && runRow(lastRun),
+    lastSuccess: lastSuccess && runRow(lastSuccess),
     history: history.map(runRow),
     problem: problemOf(facts, peer.jobs.time.dateNow()),
   }
@@ -51,6 +58,7 @@ export function scheduleRow(peer: ReplicaView, name: string): ScheduleRow {
 function runRow(run: ScheduleRun): RunRow {
   return {
     at: run.at.getTime(),
+    startedAt: run.startedAtMs,
     outcome: run.outcome,
     note: noteOf(run),
     error: run.error,
@@ -60,8 +68,9 @@ function runRow(run: ScheduleRun): RunRow {
 }
 
 function problemOf(facts: ScheduleFacts, now: number): Problem | undefined {
-  const { lastRun, history, next, running, isUnattended } = facts
+  const { lastRun, history, next, running, retry, isUnattended } = facts
   const warning = (text: string): Problem => ({ tone: 'warning', text })
+  if (retry !== undefined && !isUnattended) return warning(`waits for attempt ${retry.attempt}`)
   if (lastRun?.outcome === 'failed') return { tone: 'bad', text: 'last run failed' }
   if (lastRun?.outcome === 'interrupted') return warning('last run was interrupted')
   if (isUnattended) return warning('no peer has it')

@@ -1,9 +1,9 @@
 /** Buttons that act on the cluster, with their confirmations and results. */
 import { html } from 'htm/preact'
 import { type ComponentChildren, createContext } from 'preact'
-import { useContext, useEffect, useState } from 'preact/hooks'
+import { useContext, useEffect, useRef, useState } from 'preact/hooks'
 import type { Action } from '../../protocol.ts'
-import { send } from '../api.ts'
+import { type RequestError, send } from '../api.ts'
 import { sentence } from '../format.ts'
 import { Dialog } from './dialog.ts'
 
@@ -24,6 +24,13 @@ const HasQuorum = createContext(true)
 /** The id of the text in the outage panel that says why buttons are disabled. */
 export const reasonId = 'disabled-reason'
 
+interface Toast {
+  readonly tone: 'good' | 'bad'
+  readonly text: string
+  /** The action that has succeeded, as JSON. */
+  readonly done?: string
+}
+
 const toastMs = { good: 2_500, bad: 8_000 }
 
 /** Holds the open confirmation, so that a live update cannot change what the user confirms. */
@@ -34,18 +41,29 @@ export function Actions(props: {
 }) {
   const { canAct, hasQuorum, children } = props
   const [asked, setAsked] = useState<Request | undefined>(undefined)
-  const [toast, setToast] = useState<{ tone: 'good' | 'bad'; text: string } | undefined>(undefined)
+  const [toast, setToast] = useState<Toast | undefined>(undefined)
+  const pending = useRef(new Set<string>()).current
   useEffect(() => {
     const timer = toast && setTimeout(() => setToast(undefined), toastMs[toast.tone])
     return () => clearTimeout(timer)
   }, [toast])
   const run = async ({ action, label, result }: Request) => {
     await send(action)
-    setToast({ tone: 'good', text: result ?? `${label}: done.` })
+    setToast({ tone: 'good', text: result ?? `${label}: done.`, done: JSON.stringify(action) })
   }
   const start = (request: Request) => {
     if (request.confirmation !== undefined) return setAsked(request)
-    run(request).catch(({ message }: Error) => setToast({ tone: 'bad', text: sentence(message) }))
+    const id = JSON.stringify(request.action)
+    if (pending.has(id)) return
+    pending.add(id)
+    // A button stays until the next update. That its repeated action changes nothing is no failure.
+    const fail = ({ status, message }: RequestError) =>
+      setToast((last) =>
+        status === 409 && last?.done === id ? last : { tone: 'bad', text: sentence(message) },
+      )
+    run(request)
+      .catch(fail)
+      .finally(() => pending.delete(id))
   }
   return html`<${Start.Provider} value=${canAct ? start : undefined}>
     <${HasQuorum.Provider} value=${hasQuorum}>${children}<//>
@@ -73,7 +91,9 @@ export function ActionButton(props: Request & { kind?: string; description?: str
   if (start === undefined) return null
   // The application's own actions may be what ends an outage.
   const isOwn = props.action.type === 'cluster-action' || props.action.type === 'peer-action'
-  return html`<button class=${props.kind} aria-label=${props.description} ...${isOwn ? {} : guard} onClick=${() => start(props)}>
+  // By the second click of a double click, another row's button may be under the pointer.
+  const click = ({ detail }: MouseEvent) => detail < 2 && start(props)
+  return html`<button class=${props.kind} aria-label=${props.description} ...${isOwn ? {} : guard} onClick=${click}>
     ${props.label}
   </button>`
 }

@@ -1,7 +1,7 @@
 /** The parts that all lists share. */
 import { html } from 'htm/preact'
 import type { Fresh, Listing } from '../../protocol.ts'
-import { sentence } from '../format.ts'
+import { count, sentence } from '../format.ts'
 import { linkToJob } from '../route.ts'
 import type { Live } from '../use-view.ts'
 
@@ -44,9 +44,24 @@ export function BackTo({ tab, name }: { tab: string; name: string }) {
 
 /** Says why details are missing or out of date. */
 export function DetailsStatus({ live: { data, error } }: { live: Live<unknown> }) {
+  if (error?.status === 404)
+    return html`<${Empty} title="Not found" hint=${sentence(error.message)} />`
   if (error !== undefined)
     return html`<${Empty} title="Cannot load the details" hint=${sentence(error.message)} />`
   return data === undefined ? html`<${Empty} title="Loading…" />` : null
+}
+
+/** `page` counts from 0. */
+export function Pager(props: { page: number; hasMore: boolean; onTurn: (step: 1 | -1) => void }) {
+  const { page, hasMore, onTurn } = props
+  if (page === 0 && !hasMore) return null
+  return html`<footer>
+    <span class="muted">Page ${count(page + 1)}</span>
+    <div class="buttons">
+      <button disabled=${page === 0} onClick=${() => onTurn(-1)}>Previous</button>
+      <button disabled=${!hasMore} onClick=${() => onTurn(1)}>Next</button>
+    </div>
+  </footer>`
 }
 
 export function Overflow({ data }: { data: Listing<unknown> | undefined }) {

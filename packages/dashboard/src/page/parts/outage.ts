@@ -12,11 +12,19 @@ export function headlineOf({ cause }: Outage): string {
   return ['unknown', 'cut-off', 'stopped'].includes(cause) ? 'No contact' : 'No quorum'
 }
 
+/** Where only the serving peer is known to lack a quorum, the application may be healthy. */
+function consequenceOf({ cause }: Outage): string {
+  const what = 'cannot write, take locks or start jobs'
+  if (['unknown', 'cut-off', 'stopped', 'several-clusters'].includes(cause))
+    return `The application ${what} on any peer that has no quorum either.`
+  return `The application ${what}.`
+}
+
 /** The list of peers is folded on the pages that are about something else. */
 export function OutagePanel(props: { overview: Overview; outage: Outage; isOpen: boolean }) {
   const { overview, outage, isOpen } = props
   return html`<section class="banner bad outage" aria-label="Outage">
-    <p role="alert"><strong>${headlineOf(outage)}.</strong> ${outage.summary}</p>
+    <p role="alert"><strong>${headlineOf(outage)}.</strong> ${outage.summary} ${consequenceOf(outage)}</p>
     <div>
       <h2>What to do next</h2>
       <ul class="steps">${outage.steps.map((step) => html`<li>${withCode(step)}</li>`)}</ul>

@@ -1,6 +1,5 @@
 /** One key: its value, its facts and its editor. */
 import { html } from 'htm/preact'
-import { useState } from 'preact/hooks'
 import type { Excerpt, KeyDetails } from '../../protocol.ts'
 import { send } from '../api.ts'
 import { count, duration, size } from '../format.ts'
@@ -17,12 +16,16 @@ export function lifetimeOf({ owner, ttlMs, isContainer }: KeyDetails): string {
   return isContainer ? 'container' : 'persistent'
 }
 
-export function KeyCard(props: { path: string; details: KeyDetails; canAct: boolean }) {
-  const { path, details, canAct } = props
+interface KeyCardProps {
+  readonly path: string
+  readonly details: KeyDetails
+  readonly canAct: boolean
+  readonly onEdit: () => void
+}
+
+export function KeyCard({ path, details, canAct, onEdit }: KeyCardProps) {
   const { value, revision } = details
   const guard = useQuorumGuard()
-  // The key as it was when the editor opened, so that a later write is a conflict.
-  const [edited, edit] = useState<KeyDetails | undefined>(undefined)
   // A text area would change the line ends of a value with carriage returns.
   const isEditable = value.encoding === 'text' && !value.isCut && !value.content.includes('\r')
   const facts = {
@@ -40,7 +43,7 @@ export function KeyCard(props: { path: string; details: KeyDetails; canAct: bool
     <header>
       <h2>${value.encoding === 'hex' ? 'Value, in hexadecimal' : 'Value'}</h2>
       <div class="buttons">
-        ${canAct && isEditable && html`<button ...${guard} onClick=${() => edit(details)}>Edit</button>`}
+        ${canAct && isEditable && html`<button ...${guard} onClick=${onEdit}>Edit</button>`}
         <${ActionButton} label="Delete" action=${{ type: 'delete', path, revision }} confirmation=${confirmation} />
       </div>
     </header>
@@ -49,22 +52,19 @@ export function KeyCard(props: { path: string; details: KeyDetails; canAct: bool
     <dl class="facts">
       ${Object.entries(facts).map(([name, fact]) => html`<div><dt>${name}</dt><dd><bdi>${fact}</bdi></dd></div>`)}
     </dl>
-    ${
-      edited &&
-      html`<${KeyEditor} path=${path} value=${edited.value.content} revision=${edited.revision} onClose=${() => edit(undefined)} />`
-    }
   </section>`
 }
 
-interface KeyEditorProps {
+/** The key as it was when the editor opened, so that a later write is a conflict. */
+export interface Draft {
   readonly path: string
   readonly value: string
   /** 0 for a new key. */
   readonly revision: number
-  readonly onClose: () => void
 }
 
-export function KeyEditor({ path, value, revision, onClose }: KeyEditorProps) {
+export function KeyEditor(props: Draft & { isMissing: boolean; onClose: () => void }) {
+  const { path, value, revision, isMissing, onClose } = props
   const isNew = revision === 0
   const save = (fields: FormData) =>
     send({
@@ -76,5 +76,6 @@ export function KeyEditor({ path, value, revision, onClose }: KeyEditorProps) {
   return html`<${Dialog} title=${isNew ? 'New key' : 'Edit key'} submitLabel="Save" kind="primary" onSubmit=${save} onClose=${onClose}>
     <label>Path<input name="path" defaultValue=${path} readonly=${!isNew} required spellcheck=${false} autocapitalize="off" autocomplete="off" /></label>
     <label>Value<textarea name="value" rows="8" defaultValue=${value} autofocus=${!isNew} spellcheck=${false} autocapitalize="off" /></label>
+    ${isMissing && !isNew && html`<p class="banner warning" role="alert">This key was deleted while you edited it. To create it again, copy your text into a new key.</p>`}
   <//>`
 }

@@ -5,40 +5,45 @@ import type { KeyRow, Overview } from '../../protocol.ts'
 import { count, size } from '../format.ts'
 import { useQuorumGuard } from '../parts/actions.ts'
 import { Icon } from '../parts/icon.ts'
-import { Filter, ListStatus } from '../parts/list.ts'
+import { Filter, ListStatus, Pager } from '../parts/list.ts'
 import { Dead } from '../parts/peer.ts'
 import { linkToKey } from '../route.ts'
 import { useView } from '../use-view.ts'
-import { contentOf, KeyCard, KeyEditor, lifetimeOf } from './key.ts'
+import { contentOf, type Draft, KeyCard, KeyEditor, lifetimeOf } from './key.ts'
 
 export function KeysTab({ overview, path }: { overview: Overview; path: string }) {
   const [filter, setFilter] = useState('')
   // The last name of each earlier page.
   const [pages, setPages] = useState<readonly string[]>([])
-  const [isCreating, setCreating] = useState(false)
+  // It outlives the key's card, so that a deletion or an outage does not discard the typed text.
+  const [draft, setDraft] = useState<Draft | undefined>(undefined)
   const guard = useQuorumGuard()
   const live = useView('keys', { path, filter, after: pages.at(-1) ?? '' })
   const { rows = [], key, hasMore = false } = live.data ?? {}
   const folder = path === '/' ? path : `${path}/`
+  const isUnknown = overview.freshness === 'unknown' || live.data?.freshness === 'unknown'
   const isLeaf = key !== undefined && rows.length === 0 && filter === '' && pages.length === 0
   const search = (text: string) => {
     setFilter(text)
     setPages([])
   }
-  const next = () => {
+  const edit = () => key && setDraft({ path, value: key.value.content, revision: key.revision })
+  const turn = (step: number) => {
+    if (step < 0) return setPages(pages.slice(0, -1))
     const last = rows.at(-1)?.name
     if (last !== undefined && last !== pages.at(-1)) setPages([...pages, last])
   }
   return html`<${Breadcrumbs} path=${path} />
-    ${key && html`<${KeyCard} path=${path} details=${key} canAct=${overview.canAct} />`}
+    ${key && html`<${KeyCard} path=${path} details=${key} canAct=${overview.canAct} onEdit=${edit} />`}
     ${
       !isLeaf &&
+      !isUnknown &&
       html`<section class="card">
         <header>
           <${Filter} label="Filter by prefix" value=${filter} onInput=${search} />
-          ${overview.canAct && html`<button class="primary" ...${guard} onClick=${() => setCreating(true)}>New key</button>`}
+          ${overview.canAct && html`<button class="primary" ...${guard} onClick=${() => setDraft({ path: folder, value: '', revision: 0 })}>New key</button>`}
         </header>
-        <${ListStatus} live=${live} filter=${filter} title="No keys here" hint="Keys appear as soon as a peer writes them." />
+        <${ListStatus} live=${live} filter=${filter} title=${path === '/' ? 'No keys here' : 'Not found'} hint="Keys appear as soon as a peer writes them." />
         ${
           rows.length > 0 &&
           html`<table class="keys">
@@ -46,19 +51,10 @@ export function KeysTab({ overview, path }: { overview: Overview; path: string }
             <tbody>${rows.map((row) => html`<${Row} key=${row.name} row=${row} folder=${folder} />`)}</tbody>
           </table>`
         }
-        ${
-          (hasMore || pages.length > 0) &&
-          html`<footer>
-            <span class="muted">Page ${count(pages.length + 1)}</span>
-            <div class="buttons">
-              <button disabled=${pages.length === 0} onClick=${() => setPages(pages.slice(0, -1))}>Previous</button>
-              <button disabled=${!hasMore} onClick=${next}>Next</button>
-            </div>
-          </footer>`
-        }
+        <${Pager} page=${pages.length} hasMore=${hasMore} onTurn=${turn} />
       </section>`
     }
-    ${isCreating && html`<${KeyEditor} path=${folder} value="" revision=${0} onClose=${() => setCreating(false)} />`}`
+    ${draft && html`<${KeyEditor} key="editor" ...${draft} isMissing=${!key && !isUnknown} onClose=${() => setDraft(undefined)} />`}`
 }
 
 function Breadcrumbs({ path }: { path: string }) {

@@ -1,6 +1,6 @@
 import { html } from 'htm/preact'
 import { useState } from 'preact/hooks'
-import type { Overview, RiskRow, TimelineEvent } from '../../protocol.ts'
+import type { Overview, PeerRow, RiskRow, TimelineEvent } from '../../protocol.ts'
 import { count, plural, size, termOf, timeOfDay } from '../format.ts'
 import { Chart } from '../parts/chart.ts'
 import { JobsBar } from '../parts/jobs-bar.ts'
@@ -17,10 +17,13 @@ const readLatency = {
 }
 
 export function OverviewTab(props: { overview: Overview }) {
-  // A command joins for a moment, and would move every peer of the ring.
+  // A command joins for a moment, and would move every peer of the ring. Like an observer that
+  // serves this page, it is no replica.
+  const isTool = ({ isCommand, id, role }: PeerRow) =>
+    isCommand || (id === props.overview.self && role === 'observer')
   const overview = {
     ...props.overview,
-    peers: props.overview.peers.filter((one) => !one.isCommand),
+    peers: props.overview.peers.filter((one) => !isTool(one)),
   }
   const { peers, samples } = overview
   // The selection does not follow the leader, or a button could change its target under the pointer.

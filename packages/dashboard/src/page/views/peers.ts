@@ -14,10 +14,11 @@ export function PeersTab({ overview }: { overview: Overview }) {
       .toLowerCase()
       .includes(filter.toLowerCase()),
   )
+  const commands = peers.filter(({ isCommand }) => isCommand).length
   return html`<section class="card">
     <header>
       <${Filter} label="Filter peers" value=${filter} onInput=${setFilter} />
-      <span class="muted">${plural(peers.length, 'peer')}</span>
+      <span class="muted">${plural(peers.length - commands, 'peer')}${commands > 0 && `, ${plural(commands, 'command')}`}</span>
     </header>
     ${
       peers.length === 0

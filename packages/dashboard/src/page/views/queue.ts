@@ -1,6 +1,7 @@
 /** One queue, with its workers and its items of every state. */
 import { html } from 'htm/preact'
 import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
 import type {
   FailedItemRow,
   Fresh,
@@ -11,7 +12,7 @@ import type {
 } from '../../protocol.ts'
 import { count, dateAndTime, duration, plural, runTime, shortened } from '../format.ts'
 import { ActionButton } from '../parts/actions.ts'
-import { BackTo, DetailsStatus } from '../parts/list.ts'
+import { BackTo, DetailsStatus, Pager } from '../parts/list.ts'
 import { Dead } from '../parts/peer.ts'
 import { Tile } from '../parts/tile.ts'
 import { useView } from '../use-view.ts'
@@ -25,13 +26,14 @@ interface Shown {
 const titles = { active: 'Active items', waiting: 'Waiting items', delayed: 'Delayed items' }
 
 export function QueuePage({ name, now }: { name: string; now: number }) {
-  const live = useView('queue', { name })
+  const [page, setPage] = useState(0)
+  const live = useView('queue', { name, page: String(page) })
   const contents = useView('queue-items', { name }).data
   const queue = live.data?.freshness === 'unknown' ? undefined : live.data
   // Failed items come first: the other lists change all the time, and would move their buttons.
   return html`<${BackTo} tab="queues" name=${name} />
     <${DetailsStatus} live=${live} />
-    ${queue && html`<${Tiles} queue=${queue} /><${Failures} queue=${queue} now=${now} />`}
+    ${queue && html`<${Tiles} queue=${queue} /><${Failures} queue=${queue} now=${now} onPage=${setPage} />`}
     ${queue && contents && html`<${Contents} queue=${queue} contents=${contents} now=${now} />`}`
 }
 
@@ -58,17 +60,20 @@ interface SectionProps {
   /** Shown in place of the rows if there are none. */
   readonly none: string
   readonly action?: ComponentChildren
+  /** Shown in place of the number of other rows. */
+  readonly pager?: ComponentChildren
 }
 
-function Section({ title, kind = 'items', rows, total, none, action }: SectionProps) {
+function Section({ title, kind = 'items', rows, total, none, action, pager }: SectionProps) {
   return html`<section class="card" aria-label=${title}>
     <header><h2>${title}</h2>${action}</header>
     ${rows.length === 0 ? html`<p class="note">${none}</p>` : html`<ul class="rows ${kind}">${rows}</ul>`}
-    ${rows.length > 0 && total > rows.length && html`<p class="note">and ${count(total - rows.length)} more</p>`}
+    ${pager ?? (rows.length > 0 && total > rows.length && html`<p class="note">and ${count(total - rows.length)} more</p>`)}
   </section>`
 }
 
-function Failures({ queue: { name, failed, failedItems }, now }: Shown) {
+function Failures({ queue, now, onPage }: Shown & { onPage: (page: number) => void }) {
+  const { name, failed, failedItems, page, pages } = queue
   const confirmation = {
     title: 'Retry all failed items?',
     text: html`Every failed item goes to the end of <strong><bdi>${name}</bdi></strong>, with all its attempts again.`,
@@ -78,8 +83,9 @@ function Failures({ queue: { name, failed, failedItems }, now }: Shown) {
   const rows = failedItems.map(
     (item) => html`<${FailedItem} key=${item.id} queue=${name} item=${item} now=${now} />`,
   )
+  const pager = html`<${Pager} page=${page} hasMore=${page + 1 < pages} onTurn=${(step: number) => onPage(page + step)} />`
   return html`<${Section} title="Failed items" kind="items failures" rows=${rows} total=${failed}
-    none="No failed items" action=${failed > 0 && retryAll} />`
+    none="No failed items" action=${failed > 0 && retryAll} pager=${pager} />`
 }
 
 function FailedItem({ queue, item, now }: { queue: string; item: FailedItemRow; now: number }) {

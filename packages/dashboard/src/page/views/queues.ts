@@ -47,8 +47,11 @@ function Row({ row }: { row: QueueRow }) {
 }
 
 function Workers({ row, link }: { row: QueueRow; link: string }) {
-  if (row.lacksWorker) return html`<a class="badge warning" href=${link}>no worker</a>`
-  if (row.overdue > 0) return html`<a class="badge bad" href=${link}>${count(row.overdue)} hung</a>`
-  if (row.isPaused) return html`<a class="badge warning" href=${link}>paused</a>`
+  const badges = [
+    row.isPaused && html`<a class="badge warning" href=${link}>Paused</a> `,
+    row.lacksWorker && html`<a class="badge warning" href=${link}>No worker</a> `,
+    row.overdue > 0 && html`<a class="badge bad" href=${link}>${count(row.overdue)} hung</a>`,
+  ].filter(Boolean)
+  if (badges.length > 0) return badges
   return html`<span class=${row.workers === 0 ? 'muted' : ''}>${count(row.workers)}</span>`
 }

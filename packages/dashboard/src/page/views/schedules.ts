@@ -16,7 +16,11 @@ interface Shown {
   readonly isStale: boolean
 }
 
+const lateMs = 5_000
+
 const tones = { succeeded: 'good', failed: 'bad', interrupted: 'warning', skipped: 'plain' }
+
+const startOf = ({ startedAt, at }: RunRow) => startedAt ?? at
 
 export function SchedulesTab({ overview: { now }, name }: { overview: Overview; name: string }) {
   if (name === '') return html`<${ScheduleList} now=${now} />`
@@ -54,24 +58,24 @@ function Row({ row, now, isStale }: Shown) {
       ${
         lastRun === undefined
           ? html`<span class="muted">No run recorded</span>`
-          : html`<${Outcome} run=${lastRun} />${' '}<time title=${dateAndTime(lastRun.at)}>${duration(now - lastRun.at)} ago</time>
+          : html`<${Outcome} run=${lastRun} />${' '}<time title=${dateAndTime(startOf(lastRun))}>${duration(now - startOf(lastRun))} ago</time>
             <bdi class="preview ${lastRun.error ? 'problem' : 'muted'}" title=${lastRun.error}>${lastRun.error ?? factsOf(lastRun)}</bdi>`
       }
     </td>
     <td>
       <span class="runs" role="img" aria-label="Newest first: ${outcomes || 'none'}">
-        ${history.map((run) => html`<i class="${run.outcome} ${tones[run.outcome]}" title="${run.outcome}, ${dateAndTime(run.at)}" />`)}
+        ${history.map((run) => html`<i class="${run.outcome} ${tones[run.outcome]}" title="${run.outcome}, ${dateAndTime(startOf(run))}" />`)}
       </span>
     </td>
     <td>
       <span class=${next.tone && `status ${next.tone}`}>${next.text}</span>
       <bdi class="preview muted" title=${next.detail}>${next.detail}</bdi>
     </td>
-    <td><div class="buttons"><${RunNow} row=${row} /></div></td>
+    <td><div class="buttons"><${RunNow} row=${row} now=${now} /></div></td>
   </tr>`
 }
 
-function nextOf({ row: { schedule, running, next, peers }, now, isStale }: Shown) {
+function nextOf({ row: { schedule, running, retry, next, peers }, now, isStale }: Shown) {
   if (running?.isDead) return { text: 'Cut off', detail: `on ${running.peer} (dead)`, tone: 'bad' }
   if (running !== undefined && isStale) {
     return { text: 'Was running', detail: `on ${running.peer}`, tone: 'warning' }
@@ -81,12 +85,14 @@ function nextOf({ row: { schedule, running, next, peers }, now, isStale }: Shown
     return { text, detail: `on ${running.peer}`, tone: 'voter' }
   }
   if (schedule === 'unknown') return { text: 'Unknown', detail: 'Its leader has not stored it' }
-  if (next === undefined) return { text: 'None due', detail: 'The schedule has ended' }
+  const at = retry?.startsAt ?? next
+  if (at === undefined) return { text: 'None due', detail: 'The schedule has ended' }
   if (peers === 0) return { text: 'Will not run', detail: 'No peer has it', tone: 'warning' }
-  const detail = dateAndTime(next)
+  const detail = dateAndTime(at)
   if (isStale) return { text: 'Needs a quorum', detail: `Due ${detail}`, tone: 'warning' }
-  if (now - next > 5_000) return { text: `${duration(now - next)} late`, detail, tone: 'warning' }
-  return { text: `Due in ${duration(next - now)}`, detail }
+  if (now - at > lateMs) return { text: `${duration(now - at)} late`, detail, tone: 'warning' }
+  if (retry === undefined) return { text: `Due in ${duration(at - now)}`, detail }
+  return { text: `Attempt ${retry.attempt} in ${duration(at - now)}`, detail, tone: 'warning' }
 }
 
 function factsOf({ durationMs, peer }: RunRow): string {
@@ -98,11 +104,14 @@ function Outcome({ run: { outcome } }: { run: RunRow }) {
   return html`<span class="badge ${tones[outcome]}">${outcome}</span>`
 }
 
-function RunNow({ row: { name, peers } }: { row: ScheduleRow }) {
+function RunNow({ row: { name, peers, retry }, now }: Omit<Shown, 'isStale'>) {
   if (peers === 0) return null
+  const note = retry
+    ? `Its last run is not over: attempt ${retry.attempt} starts by itself in ${duration(retry.startsAt - now)}. This run would follow that one, so the job would run twice.`
+    : 'If a run is in progress, that one ends first.'
   const confirmation = {
     title: 'Run now?',
-    text: html`<strong><bdi>${name}</bdi></strong> runs once more, besides its schedule. If a run is in progress, that one ends first.`,
+    text: html`<strong><bdi>${name}</bdi></strong> runs once more, besides its schedule. ${note}`,
   }
   return html`<${ActionButton} label="Run now" description="Run now: ${name}" result="The run is requested."
     action=${{ type: 'run-now', schedule: name }} confirmation=${confirmation} />`
@@ -116,23 +125,22 @@ function SchedulePage({ name, now }: { name: string; now: number }) {
 }
 
 function Details({ row, now, isStale }: Shown) {
-  const { lastRun, history, peers } = row
+  const { lastRun, lastSuccess: success, history, peers } = row
   const next = nextOf({ row, now, isStale })
-  const success = history.find(({ outcome }) => outcome === 'succeeded')
-  const ago = (run: RunRow | undefined) => (run ? `${duration(now - run.at)} ago` : 'None')
+  const ago = (run: RunRow | undefined) => (run ? `${duration(now - startOf(run))} ago` : 'None')
   return html`<dl class="tiles">
-      <${Tile} label="Last run" value=${ago(lastRun)} tone=${lastRun && tones[lastRun.outcome]}>${lastRun?.outcome ?? 'In the history'}<//>
-      <${Tile} label="Last success" value=${ago(success)}>${success ? factsOf(success) : 'In the history'}<//>
+      <${Tile} label="Last run" value=${ago(lastRun)} tone=${lastRun && tones[lastRun.outcome]}>${lastRun?.outcome ?? 'None is recorded'}<//>
+      <${Tile} label="Last success" value=${ago(success)}>${success ? factsOf(success) : 'None is recorded'}<//>
       <${Tile} label="Next" value=${next.text} tone=${next.tone}>${next.detail}<//>
       <${Tile} label="Schedule" value="On ${plural(peers, 'peer')}"><code>${row.schedule}</code><//>
     </dl>
     <section class="card" aria-label="History">
-      <header><h2>History</h2><${RunNow} row=${row} /></header>
+      <header><h2>History</h2><${RunNow} row=${row} now=${now} /></header>
       ${
         history.length === 0
           ? html`<${Empty} title="No run recorded" />`
           : html`<table class="jobs history">
-            <thead><tr><th>Due</th><th>Outcome</th><th>Duration</th><th>Peer</th><th>Error</th></tr></thead>
+            <thead><tr><th>Started</th><th>Outcome</th><th>Duration</th><th>Peer</th><th>Error</th></tr></thead>
             <tbody>${history.map((run) => html`<${HistoryRow} run=${run} />`)}</tbody>
           </table>`
       }
@@ -140,8 +148,9 @@ function Details({ row, now, isStale }: Shown) {
 }
 
 function HistoryRow({ run }: { run: RunRow }) {
+  const isLate = startOf(run) - run.at > lateMs
   return html`<tr>
-    <th scope="row"><time>${dateAndTime(run.at)}</time></th>
+    <th scope="row"><time>${dateAndTime(startOf(run))}</time>${isLate && html`<span class="preview muted">due ${dateAndTime(run.at)}</span>`}</th>
     <td><${Outcome} run=${run} /> <span class="muted">${run.note}</span></td>
     <td class="muted">${run.durationMs !== undefined && runTime(run.durationMs)}</td>
     <td class="muted"><bdi>${run.peer}</bdi></td>

@@ -53,9 +53,9 @@ export function startJob(
 }
 
 export function historyEntryOf(run: StoredRun, end: AttemptEnd): HistoryEntry {
-  const { at, attempt, peer, isTriggered } = run
+  const { at, attempt, peer, isTriggered, startedAt: startedAtMs } = run
   const { outcome } = end
   const error = outcome === 'succeeded' ? undefined : messageWithCauses(end.error)
   const durationMs = Math.round(end.durationMs)
-  return { at, outcome, error, durationMs, peer, attempt, count: 1, isTriggered }
+  return { at, outcome, error, durationMs, peer, attempt, count: 1, isTriggered, startedAtMs }
 }

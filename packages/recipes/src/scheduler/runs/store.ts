@@ -135,6 +135,7 @@ export class ScheduleStore {
     const history = this.readHistory()
     const value = encodeHistory({
       entries: withEntry(history.entries, entry, this.#continuesSkips(history, entry)),
+      lastSuccess: history.lastSuccess,
       skippedUntil: skippedUntil ?? history.skippedUntil,
     })
     return { path: keys.history, value, revision: this.revisionOf(keys.history) }

@@ -47,9 +47,10 @@ describe("a schedule's runs", function () {
     const run = () => Promise.reject(new Error('CRM answered 500'))
     const job = scheduler(peers[0], 'job', { schedule: hourly, run })
     await cluster.advance(1.5 * hourMs)
-    const [{ durationMs, ...entry } = assert.fail(), ...older] = await job.history()
+    const [{ durationMs, startedAtMs, ...entry } = assert.fail(), ...older] = await job.history()
     const failed = { outcome: 'failed', error: 'CRM answered 500', peer: 'peer-1', attempt: 1 }
     const at = new Date(hour + hourMs)
+    assert.ok(startedAtMs >= +at && startedAtMs < +at + 60_000)
     assert.deepEqual([entry, older], [{ at, ...failed, count: 1, isTriggered: false }, []])
     assert.match(warnings.join(), /^schedule job, the run .* failed: CRM answered 500$/)
     const event = { peer: peers[0].id, kind: 'schedule', name: 'job', outcome: 'failed' }
