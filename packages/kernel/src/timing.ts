@@ -147,7 +147,6 @@ export function longestLeaseMs(electionTimeoutMs: number, driftBound: number): n
 /**
  * How long a leader relies on a heartbeat that asks the voters for this election timeout. It can be
  * less than `leaseMs`, which allows only for drift.
- * @internal
  */
 export function leaseMsAt(
   timing: Pick<Timing, 'leaseMs' | 'electionTimeoutMs' | 'driftBound'>,
@@ -162,7 +161,6 @@ export function leaseMsAt(
  * How much faster or slower than true time a clock may run. By default, chrony corrects an offset at
  * up to 1/12 (`maxslewrate`). No measurement can replace this bound, because a correction may begin
  * after a holder is cut off.
- * @internal
  */
 export function slewBoundOf(driftBound: number): number {
   return Math.max(driftBound, 1 / 12)

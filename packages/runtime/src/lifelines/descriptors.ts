@@ -5,10 +5,7 @@
 import { closeSync, openSync } from 'node:fs'
 import type { Socket } from 'node:net'
 import { devNull } from 'node:os'
-
-// The build replaces the expression `process.nextTick` with a promise, which runs in another order.
-// An import of `node:process` would open the standard input.
-const { nextTick } = process
+import { nextTick } from '../time/real-time.ts'
 
 /** Closing this many sockets takes a few milliseconds. */
 export const maxDistance = 128

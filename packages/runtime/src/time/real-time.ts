@@ -22,6 +22,13 @@ export const dateNow: () => number = realDateNow()
 /** The real `process.hrtime.bigint()`. */
 export const hrtimeNs: () => bigint = unwrapped(process.hrtime, 'hrtime').bigint
 
+// The build replaces the expression `process.nextTick` with a promise, which runs in another order.
+// An import of `node:process` would open the standard input.
+const { nextTick: currentNextTick } = process
+
+/** The real `process.nextTick`. */
+export const nextTick: (callback: () => void) => void = unwrapped(currentNextTick, 'nextTick')
+
 const realTimers = areReal(timers, [
   'setTimeout',
   'clearTimeout',

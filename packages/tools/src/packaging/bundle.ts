@@ -101,6 +101,7 @@ const loadedWith: readonly (readonly [entry: RegExp, specifier: string])[] = [
   [/quorate.src.(membership|election|replicated-state|kernel).index\.ts$/, '@quorate/cluster'],
   [/peer.src.host.gateway.server\.ts$/, '../../index.ts'],
   [/(runtime.src.open-socket-ports\.ts|encoding-lite\.js)$/, join(runtime, 'index.ts')],
+  [/uint8arrays.dist.src.concat\.node\.js$/, './to-string.node.js'],
   [/runtime.src.*\b(open-disk|pubsub|lan-discovery)\.ts$/, join(runtime, 'open-socket-ports.ts')],
 ]
 
