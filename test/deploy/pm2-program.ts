@@ -23,6 +23,9 @@ const peer = await createPeer({
   cluster: CLUSTER,
   bootstrap: { expect: Number(EXPECT) },
   storage: { directory: join(DATA, DIRECTORY ?? NODE_APP_INSTANCE) },
+  acceptRisks: ['temporary-storage'],
+  listen: { host: '127.0.0.1' },
+  secret: `the secret of the cluster ${CLUSTER}`,
   stopOnSignal: true,
 }).catch(({ code, data }: QuorateError) => {
   record({ pid, type: 'refused', code, problem: data.problem })

@@ -18,7 +18,7 @@ process.on('SIGUSR2', () => process.exit(0))
 if (has('thread') && isMainThread) {
   new Worker(new URL(import.meta.url), { argv: ['ready'] })
 } else if (has('shared')) {
-  const peers = await Promise.all(['a', 'b'].map((cluster) => sharedPeer({ ...options, cluster })))
+  const peers = await Promise.all([sharedPeer(options), sharedPeer({ ...options })])
   console.log('the same peer:', peers[0] === peers[1])
 } else {
   const peer = await createPeer(options)
