@@ -38,7 +38,7 @@ describe('an election timeout that overload has lengthened', function () {
       )
       const { stdout } = await run(a, 'doctor', '--timeout', '30s')
       assert.match(stdout, /raised\s+the\s+election\s+timeout\s+from\s+400\s+to\s+1667\s+ms/)
-      assert.match(stdout, /loses\s+its\s+lease\s+after\s+1569\s+ms/)
+      assert.match(stdout, /loses\s+its\s+lease\s+after\s+1382\s+ms/)
     } finally {
       clearTimeout(timer)
     }

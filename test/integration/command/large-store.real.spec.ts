@@ -15,7 +15,7 @@ type Traffic = { type: string; from: string; to: string; message: Message }
 
 /** The peer's state machine, from the map that all copies of the package share. */
 function machineOf(peer: Peer): { step: (input: Traffic, now: number) => Traffic[] } {
-  return Reflect.get(globalThis, Symbol.for('quorate.nodeAccess')).get(peer).view.state
+  return Reflect.get(globalThis, Symbol.for('quorate.internals')).get(peer).nodes.view.state
 }
 
 describe('The command, with a store that takes long to copy', function () {
