@@ -15,7 +15,7 @@ describe('The risks on the dashboard', function () {
     await peer.ready()
     const risks = [{ name: '<b>name</b>', warning: '<img src=x>', remedy: '<i>a fix</i>' }]
     const [own] = await peer.reports()
-    const access = globalThis[Symbol.for('quorate.observerAccess')].get(peer)
+    const access = globalThis[Symbol.for('quorate.internals')].get(peer).observer
     access.reports = async () => [{ ...own, report: { ...own.report, risks } }]
     await using server = await serveDashboard(peer)
     const page = await open(server.url)
