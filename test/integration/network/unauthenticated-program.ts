@@ -51,11 +51,14 @@ async function run(attack: Attack): Promise<Learned> {
     inputs.push(type)
     if (type === 'not-admitted' && ++refusals === refusalsAfter) refusedOften.resolve()
   })
+  const plain = createSocket('udp4')
   const dialling = setInterval(() => {
     for (const { id, address } of attack.members) {
       ports.streams.connect(id, address)
-      // A plain datagram, as a member without a secret would send it.
-      ports.datagrams.send(address, new TextEncoder().encode('\x08\x01\x12\x06orders'))
+      const payload = new TextEncoder().encode('\x08\x01\x12\x06orders')
+      ports.datagrams.send(address, payload)
+      const { host, port } = parseAddress(address) ?? fail()
+      plain.send(payload, port, host)
     }
   }, 20)
   const answers: Uint8Array[] = []
@@ -67,6 +70,7 @@ async function run(attack: Attack): Promise<Learned> {
   refusals = 0
   await refusedOften.promise
   clearInterval(dialling)
+  plain.close()
   await ports.close()
   return { answers, inputs: [...new Set(inputs)].sort() }
 }

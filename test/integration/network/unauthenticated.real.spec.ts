@@ -38,9 +38,12 @@ onEachTransport('a process without the secret', function (transport) {
     recorder = createSocket('udp4').bind(0, '127.0.0.1')
     await once(recorder, 'listening')
     recorder.on('message', (packet) => recorded.push(Uint8Array.from(packet)))
-    const discovery = { seeds: [`127.0.0.1:${recorder.address().port}`], lan: true }
+    // It is listed afterwards, because `expect` waits for a majority of a list to answer.
+    const seeds: string[] = []
+    const discovery = { resolve: () => seeds, lan: true }
     peers = await bootstrapPeers(3, { cluster, transport, secret, timing, discovery })
-    await until('datagrams of all are recorded', () => recorded.length >= 6)
+    seeds.push(`127.0.0.1:${recorder.address().port}`)
+    await until('datagrams of all are recorded', () => recorded.length >= 6, 30_000)
   })
 
   after(async () => {

@@ -34,15 +34,16 @@ onEachThread('a first mistake without a logger', function (worker) {
     return peer
   }
 
-  it('keeps the line end in a secret, and each peer warns once about the other', async () => {
-    const clean = await ready({ secret, listen })
-    const other = await ready({ secret: `${secret}\r`, listen })
-    assert.notEqual(other.state.cursor.cluster, clean.state.cursor.cluster)
+  it('keeps the line end in a secret, refuses the peer, and the other warns once', async () => {
+    await ready({ secret, listen })
+    await assert.rejects(ready({ secret: `${secret}\r`, listen }), {
+      code: 'ERR_QUORATE_NOT_ADMITTED',
+    })
     assert.match(warnings[0] ?? '', /secret starts or ends with white space/)
     const aboutOthers = () =>
       warnings.filter((text) => /has another secret.*same secret/.test(text))
-    await until('both warn', () => aboutOthers().length >= 2)
-    assert.equal(aboutOthers().length, 2, warnings.join('\n'))
+    await until('the first peer warns', () => aboutOthers().length > 0)
+    assert.equal(aboutOthers().length, 1, warnings.join('\n'))
   })
 
   it('warns about a line end in the next secret of a rotation', async () => {

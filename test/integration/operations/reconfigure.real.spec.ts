@@ -50,7 +50,8 @@ describe('the settings of a running cluster', function () {
   it('change under a held lock, also from a worker thread, and bind later peers', async () => {
     peers = await bootstrapPeers(3, { cluster, logger }, 1)
     const [first, , inWorker] = peers as [Peer, Peer, Peer]
-    await assert.rejects(start({ timing: 'wan' }), /call peer.reconfigure\(\)/)
+    const early = await start({ timing: 'wan' })
+    assert.deepEqual(early.inspect().settings, first.inspect().settings)
     const held = await lock(first, 'job').acquire()
     await inWorker.reconfigure({ timing: 'wan', limits: { valueBytes: 100 } })
     assert.equal(inWorker.features.has('reconfigure'), true)
