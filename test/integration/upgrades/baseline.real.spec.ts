@@ -7,6 +7,7 @@ import { until } from '@quorate/test-support/until'
 import type { Peer, PeerOptions } from 'quorate'
 
 const limits = { storeBytes: 8_000, valueBytes: 8_000, transactionBytes: 8_000 }
+const secret = 'q0Zr7mJ3u1xT9bVn4cK8sLw2eHf6yAd5'
 
 describe('the baseline features in a cluster of 0.10.0', function () {
   this.timeout(60_000)
@@ -15,7 +16,7 @@ describe('the baseline features in a cluster of 0.10.0', function () {
   let old: Peer
 
   async function start(create: typeof createPeer, options: PeerOptions): Promise<Peer> {
-    const peer = await create({ transport: 'tcp', limits, ...options })
+    const peer = await create({ transport: 'tcp', secret, limits, ...options })
     peers.push(peer)
     await peer.ready()
     return peer
