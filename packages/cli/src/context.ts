@@ -8,6 +8,7 @@ import {
   maxTimerMs,
   silentLogger,
   startPeer,
+  unlessAborted,
 } from '@quorate/peer/internal'
 import type { Replica } from '@quorate/replicated-state'
 import type { Command } from 'commander'
@@ -37,6 +38,8 @@ interface Observer {
   readonly peer: Peer
   readonly requireFound: () => void
 }
+
+type Scoped = { readonly scope?: readonly string[] | undefined }
 
 export class CommandContext {
   readonly output = new Output(process.stdout, process.stderr)
@@ -68,9 +71,12 @@ export class CommandContext {
     return peer
   }
 
-  /** Joins the cluster as an observer, which needs a quorum. */
-  async connect(): Promise<Peer> {
-    const peer = await this.find()
+  /**
+   * Joins the cluster as an observer, which needs a quorum. With `scope`, the peer may have only the
+   * key at each path and the first one below it; or, for a final slash, all keys directly below it.
+   */
+  async connect(scope?: readonly string[]): Promise<Peer> {
+    const peer = await this.find({ scope })
     if (!peer.state.session.isHeld) throw noQuorumFailure(peer)
     return peer
   }
@@ -83,8 +89,11 @@ export class CommandContext {
   }
 
   /** Like `connect`, but after the timeout it settles for a cluster that has no quorum. */
-  async find({ isImpatient = false } = {}): Promise<Peer> {
-    const { peer, requireFound } = await this.#observe({ defersLog: false })
+  async find({
+    isImpatient = false,
+    scope,
+  }: Scoped & { isImpatient?: boolean } = {}): Promise<Peer> {
+    const { peer, requireFound } = await this.#observe({ defersLog: false, scope })
     if (!(await join(peer, { ...this.joinOptions, isImpatient }))) requireFound()
     return peer
   }
@@ -117,12 +126,20 @@ export class CommandContext {
     return { peer, copy }
   }
 
+  /** Stops the observer, and starts one without a log. That also tries the addresses `seeds`. */
+  async replaceObserver(seeds: string[]): Promise<Peer> {
+    // The next one may need the same port.
+    await unlessAborted(Promise.allSettled([this.#observer?.stop()]), this.signal)
+    return (await this.#observe({ defersLog: false, seeds })).peer
+  }
+
   get joinOptions(): JoinOptions {
     return { timeoutMs: this.flags.timeout, signal: this.signal, output: this.output }
   }
 
   /** Starts the observer. `requireFound` throws if it knows no peer of the cluster. */
-  async #observe({ defersLog }: { defersLog: boolean }): Promise<Observer> {
+  async #observe(how: Scoped & { defersLog: boolean; seeds?: string[] }): Promise<Observer> {
+    const { defersLog, scope, seeds } = how
     const flags = observerFlags(this.#program)
     const problems = new Map<string, string>()
     let waiting = 'waiting for a network'
@@ -136,15 +153,17 @@ export class CommandContext {
     }
     const options = await peerOptionsOf(flags)
     requireSecretBeyondLoopback(options)
+    const known = options.discovery?.seeds ?? []
+    const more = seeds && { discovery: { ...options.discovery, seeds: [...known, ...seeds] } }
     const logger = { ...log, warn }
     const reason = () => new Failure(exitCodes.unavailable, `timed out ${waiting}`)
     // Lifelines would free the lock of a killed `quorate lock` while its program still runs.
     const own = { voter: false, crashEvidence: 'off', metadata: commandMetadata, logger } as const
     const peer = await withDeadline({ ms: flags.timeout, signal: this.signal, reason }, (signal) =>
-      this.start({ ...options, ...own }, signal),
+      this.start({ ...options, ...more, ...own }, signal),
     )
     this.#observer = peer
-    if (defersLog) internalsOf(peer)?.observer.deferLog(true)
+    if (defersLog || scope) internalsOf(peer)?.observer.deferLog(defersLog, scope)
     const requireFound = () => {
       const isFound = membersOf(peer).some((one) => isPresent(one) && one.role !== 'observer')
       if (!isFound) throw noClusterFailure(peer, flags, problems.values())

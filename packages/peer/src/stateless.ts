@@ -51,6 +51,7 @@ export type { QueuePort, QueueResult } from './jobs/queue-port.ts'
 export type { Sign } from './messages/adapter-hooks.ts'
 export { checkedSize, jsonFormat } from './messages/formats.ts'
 export { areTooMany, requestError } from './messages/request-errors.ts'
+export { overloadedError, withoutStack } from './model/overloaded-error.ts'
 /** @internal */
 export { escapedWithin, hashedSegment, hashMark } from './state/path-segment.ts'
 export { type Codec, jsonCodec, textCodec } from './views/codecs.ts'

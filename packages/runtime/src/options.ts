@@ -7,6 +7,7 @@ import {
   type PeerId,
   parseAddress,
   type Secrets,
+  type Stored,
   type TransportName,
 } from '@quorate/kernel'
 import type { KubernetesOptions } from './kubernetes/options.ts'
@@ -96,6 +97,8 @@ export interface PortsOptions {
     | undefined
   /** @internal Whether ports on a LAN report a damaged directory as `damage`, instead of throwing. */
   readonly toleratesDamage?: boolean
+  /** @internal Runs before the sockets are bound, because a bound peer that waits refuses links. */
+  readonly preload?: (stored: Stored) => Promise<void>
   /** Whether to provide the `gossip` port (pubsub). @default true */
   readonly gossip?: boolean
   /**
@@ -180,7 +183,7 @@ export function resolveOptions(options: PortsOptions): PortsOptions {
 function resolveOnLan({ advertise, ...options }: PortsOptions): PortsOptions {
   const { port } = options.listen
   if (options.list !== undefined) {
-    const rule = `{ expect: 1 } on the first device and left out on the others with listen.host 'lan', because no list of replicas stays complete while addresses change`
+    const rule = `{ expect } with listen.host 'lan', because no list of replicas stays complete while addresses change; set { expect: 3 } on three to five identical devices, or { expect: 1 } on the first device only`
     throw optionError('bootstrap', 'auto', rule)
   }
   const fixed = parseAddress(advertise ?? '')
