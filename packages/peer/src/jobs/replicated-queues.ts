@@ -65,6 +65,9 @@ export function replicatedQueues(sources: QueueSources): QueuePort & { stop: () 
     enable: async ({ signal }: AbortOptions = {}) => {
       if (features.has('queues')) return []
       const lacking = await admin.changeSettings({ feature: 'queues' }, signal)
+      // A peer that has just restarted may not have applied the entry that enabled the feature.
+      if (lacking.length > 0) await requests.confirm(signal)
+      if (features.has('queues')) return []
       return lacking.map((peer) => knownName(cluster, peer) ?? peer)
     },
     submit: async (path, action, { signal, transaction, onApplied }: SubmitOptions = {}) => {
