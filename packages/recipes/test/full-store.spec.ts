@@ -113,7 +113,7 @@ describe('a store that a queue has filled', () => {
     assert.equal(warnings.length, 3, 'once on each peer')
     assert.match(
       warnings[0] ?? '',
-      /8\d% full, mostly with \/recipes\/queues\/mails \(100%, \d+ keys\)/,
+      /8\d% full, mostly with \/recipes\/queues\/mails \(100%, \d+ items\)/,
     )
     await store.fill()
     await cluster.advance(3_000)

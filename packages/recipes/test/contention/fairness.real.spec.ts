@@ -107,7 +107,10 @@ describe('competing processes', function () {
   it('share the space of a full queue', async () => {
     const queues = peers.map((peer) => queue(peer, 'q', { capacity: 1 }))
     const worker = queues[0]?.process(() => {})
-    await assertFair(queues.map((one) => () => one.put(item)), 1)
+    await assertFair(
+      queues.map((one) => () => one.put(item)),
+      1,
+    )
     await done(worker.stop())
   })
 
@@ -119,6 +122,7 @@ describe('competing processes', function () {
     const [line] = other.state.local.children('/recipes/turns').names
     const first = `/recipes/turns/${line}/turn-${'0'.repeat(16)}`
     await done(stalled.state.create(first, item, { ephemeral: true }))
+    await cluster.until('the ticket is known', () => other.state.local.get(first) !== undefined)
     const worker = queues[1]?.process(() => {})
     // The limit on the wait runs on the real clock.
     while (other.state.local.get(first) !== undefined) await cluster.run(1)
