@@ -9,8 +9,6 @@ await peer.ready()
 scheduler(peer, 'report', {
   // Six fields start with seconds. '30 2 * * *' would be 02:30 UTC every day.
   schedule: '* * * * * *',
-  // After a failover, run the latest missed occurrence late.
-  catchUp: 'last',
   // Give up on a run that hangs, so that it does not block the later ones.
   timeoutMs: 10_000,
   run: ({ at }) => console.log(`report for ${at.toISOString()}`),

@@ -37,7 +37,7 @@ describe("doctor's warnings about failed jobs", function () {
 
   function report(run, options = {}) {
     const month = ((new Date().getUTCMonth() + 6) % 12) + 1
-    return scheduler(peer, 'report', { schedule: `0 0 1 ${month} *`, run, ...options })
+    return scheduler(peer, 'report', { schedule: `0 0 1 ${month} *`, run, attempts: 1, ...options })
   }
 
   beforeEach(async () => {

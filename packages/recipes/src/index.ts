@@ -72,6 +72,7 @@ export {
   queueNames,
   type WorkQueue,
 } from './queue/queue.ts'
+export type { QueueSchedule, ScheduleOptions } from './queue/schedules/calls.ts'
 export type { Calendar, CatchUp, Interval, Schedule } from './queue/schedules/occurrences.ts'
 export type { TakenItem } from './queue/take/taken-item.ts'
 export type {

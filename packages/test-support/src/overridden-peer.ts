@@ -17,11 +17,6 @@ export function overlaid<T extends object>(target: T, over: object): T {
   })
 }
 
-/** Overrides a state so that transactions skip their checks and overwrite concurrent changes. */
-export function withoutChecks(state: State): { transaction: () => object } {
-  return { transaction: () => overlaid(state.transaction(), { check: () => {} }) }
-}
-
 /** Hides all names of a folder except the last, and so all contenders except one. */
 export function withOnlyLastName({ local }: State): object {
   const children = (path: string, range?: ChildrenRange) => {

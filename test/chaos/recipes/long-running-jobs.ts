@@ -24,6 +24,7 @@ export async function keepTime(processContext: ProcessContext<Report>): Promise<
   await using _ = scheduler(job.peer, 'job', {
     schedule: { every: 250 },
     catchUp: 'all',
+    attempts: 1,
     run: ({ at }) => {
       const due = at.getTime()
       job.report({ type: 'ran', recipe: 'scheduler', id: job.nextId(), worker, due })

@@ -1,12 +1,7 @@
 /** Deliberate bugs for each recipe, to show that its checker detects them. */
 
 import { setTimeout as delay } from 'node:timers/promises'
-import {
-  overlaid,
-  withOnlyLastName,
-  withoutChecks,
-  withState,
-} from '@quorate/test-support/overridden-peer'
+import { overlaid, withOnlyLastName, withState } from '@quorate/test-support/overridden-peer'
 import type { Peer, State } from 'quorate'
 import type { Recipe } from './fact.ts'
 
@@ -41,8 +36,21 @@ const changes: Readonly<Record<Recipe, (state: State) => object>> = {
     create: (path: string, value: Uint8Array, options: object) =>
       state.create(path, value, { ...options, ephemeral: false }),
   }),
-  scheduler: (state) => ({ ...withOnlyLastName(state), ...withoutChecks(state) }),
+  scheduler: withLostRecords,
   shards: withPrivateShardKeys,
+}
+
+/** Drops every fifth write of a schedule's record, so that its occurrence falls due again. */
+function withLostRecords(state: State): object {
+  let writes = 0
+  return {
+    transaction() {
+      const real = state.transaction()
+      const set = real.set.bind(real)
+      const isLost = (path: string) => path.startsWith('/recipes/schedules/') && ++writes % 5 === 0
+      return Object.assign(real, { set: (path, value) => (isLost(path) ? real : set(path, value)) })
+    },
+  }
 }
 
 /**

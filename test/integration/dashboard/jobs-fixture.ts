@@ -26,6 +26,7 @@ export async function failOnce(peer: Peer, name: string, error: string) {
   let runs = 0
   const job = scheduler(peer, name, {
     schedule: `0 0 1 ${((new Date().getUTCMonth() + 6) % 12) + 1} *`,
+    attempts: 1,
     run() {
       if (++runs === 1) throw new Error(error)
     },

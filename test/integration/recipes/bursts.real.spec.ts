@@ -40,22 +40,6 @@ describe('jobs that become due together', () => {
     await areSpread()
   })
 
-  it('are spread over iterations if they are the reads that plan which peer leads each schedule', async () => {
-    const { run, areSpread } = countedJob()
-    const { local } = peer.state
-    const folder = '/recipes/elections/schedules/of-others'
-    const unread = new Set(names.map((name) => `${folder}/${name}`))
-    const candidate = `candidate-${'0'.repeat(16)}`
-    await Promise.all([...unread].map((path) => peer.state.json.set(`${path}/${candidate}`, {})))
-    const children = local.children.bind(local)
-    local.children = (path, ...rest) => {
-      if (unread.delete(path)) run()
-      return children(path, ...rest)
-    }
-    for (const name of ['a', 'b']) scheduler(peer, name, { schedule: '@yearly', run() {} })
-    await areSpread()
-  })
-
   it('are spread over iterations if they are the readers of a lock', async () => {
     const { run, areSpread } = countedJob()
     const { read, write } = readWriteLock(peer, 'l')

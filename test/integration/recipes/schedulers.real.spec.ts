@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
-import { type Occurrence, type SchedulerOptions, scheduler } from '@quorate/recipes'
+import { type Occurrence, type SchedulerOptions, scheduler, scheduleStatus } from '@quorate/recipes'
 import { bootstrapPeers, createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until, within } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
@@ -39,9 +39,8 @@ describe('schedulers', function () {
       })
     const all = new Map(peers.map((peer) => [peer.name, start(peer)]))
     await until('some have run', () => runs.length > 5)
-    const [first] = runs
-    assert.ok(runs.every(({ peer }) => peer === first?.peer))
-    const leading = all.get(first?.peer ?? '')
+    const [first, leader] = [runs[0], runs.at(-1)?.peer]
+    const leading = all.get(leader ?? '')
     assert.ok(leading !== undefined)
     await within('it stops', leading.stop())
     const before = runs.length
@@ -49,13 +48,11 @@ describe('schedulers', function () {
     await until('another one goes on', () => runs.length > before + 5)
     const second = runs.at(-1)
     assert.ok(second !== undefined && first !== undefined && second.token > first.token)
-    assert.ok(runs.slice(before).every(({ peer }) => peer !== first.peer))
+    assert.ok(runs.slice(before).every(({ peer }) => peer !== leader))
     const times = runs.map(({ at }) => at)
-    // An occurrence that was being recorded when the first peer stopped does not run.
-    const skipped = times[before] === (times[before - 1] ?? 0) + 40 ? 20 : 0
     assert.deepEqual(
       times,
-      times.map((_, i) => first.at + 20 * i + (i < before ? 0 : skipped)),
+      times.map((_, i) => first.at + 20 * i),
       'each one, once, in order',
     )
     await Promise.all([...all.values()].map((each) => each[Symbol.asyncDispose]()))
@@ -175,10 +172,7 @@ describe('schedulers', function () {
     await until('it runs', () => isRunning)
     await within('it stops', one.stop())
     assert.equal(isAborted, true)
-    assert.deepEqual(
-      peers[0].state.local.children(`/recipes/elections/schedules/${name}`).names,
-      [],
-    )
+    assert.equal(scheduleStatus(peers[0], name).peers, 0)
   })
 
   it('reject invalid arguments with the rule', () => {
@@ -195,7 +189,7 @@ describe('schedulers', function () {
       })
     }
     assert.throws(() => scheduler(peers[0], '', right), { code: 'ERR_QUORATE_OPTION' })
-    // The record's key would fit, but the key of its election would not.
+    // The record's key would fit, but its other keys would not.
     assert.throws(() => scheduler(peers[0], 'x'.repeat(1_000), right), { code: 'ERR_QUORATE_PATH' })
   })
 })

@@ -27,6 +27,9 @@ const perCopy = {
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
   'packages/recipes/src/queue/labels.ts lastNonce': 'each copy counts from its own random start',
   'packages/recipes/src/rate-limiter/issuer.ts demands': 'each copy estimates its own calls',
+  'packages/recipes/src/queue/schedules/calls.ts changesOf': 'each copy orders its own calls',
+  'packages/recipes/src/queue/schedules/cron.ts parsed': 'a cache',
+  'packages/recipes/src/queue/schedules/cron.ts knownZones': 'a cache',
   'packages/recipes/src/rate-limiter/keys.ts mismatches': 'each copy warns once',
   'packages/recipes/src/rate-limiter/keys.ts writers': 'each copy merges only its own keys',
   'packages/recipes/src/rate-limiter/rate-limiter.ts issuersOf':
@@ -35,8 +38,6 @@ const perCopy = {
   'packages/recipes/src/rate-limiter/shared-sync.ts syncsOf': 'each copy sends its own reads',
   'packages/recipes/src/rate-limiter/spent-keys.ts cancelsOf': 'each copy deletes its own keys',
   'packages/recipes/src/rate-limiter/timing.ts driftBounds': 'a cache',
-  'packages/recipes/src/scheduler/cron.ts parsed': 'a cache',
-  'packages/recipes/src/scheduler/occurrences.ts utcRules': 'a cache',
   'packages/recipes/src/waiting/either-signal.ts combined': 'a cache',
   'packages/recipes/src/waiting/pace.ts paces': 'each copy paces its own calls',
   'packages/recipes/src/waiting/time-slices.ts callers': 'each copy has its own slices',

@@ -74,8 +74,6 @@ const outcomes = {
 export interface StartedAttempt<Result> {
   /** Resolves with the outcome. Never rejects. */
   readonly ended: Promise<AttemptEnd<Result>>
-  /** Resolves when the function has ended. If a timeout ends the attempt, that is later, or never. */
-  readonly settled: Promise<void>
 }
 
 /** An attempt as the recipe's wrapper of the function sees it. */
@@ -121,11 +119,11 @@ class Attempt<Result> implements RunningAttempt {
     this.#startTimeout()
     for (const signal of signals) this.#cleanups.push(onAbort(signal, () => this.check()))
     if (signals.some(({ aborted }) => aborted)) this.check()
-    const settled = call(this).then(
+    void call(this).then(
       (value) => this.#settle({ cause: 'returned', value }, undefined),
       (error: unknown) => this.#settle({ cause: 'threw', error }, { err: error }),
     )
-    return { ended: this.#ended.promise, settled }
+    return { ended: this.#ended.promise }
   }
 
   get hasEnded(): boolean {
@@ -166,7 +164,6 @@ class Attempt<Result> implements RunningAttempt {
       const text = timeout.message(name, timeoutMs)
       const error = new QuorateError('ERR_QUORATE_JOB_TIMEOUT', text, { name, timeoutMs })
       this.#interrupt({ cause: 'timeout', error })
-      if (timeout.endsAttempt) this.#end({ cause: 'timeout', error }, undefined)
     })
     if (!timeout.keepsProcessAlive) timer.unref()
   }
@@ -185,11 +182,11 @@ class Attempt<Result> implements RunningAttempt {
   }
 
   #settle(own: Verdict<Result>, thrown: AttemptEnd['thrown']): void {
-    if (this.#hasEnded) return
     // If the process was paused, the grant may have ended before any signal has aborted.
     const interruption = this.check()
     const isExcused =
       own.cause === 'returned' &&
+      interruption?.cause !== 'timeout' &&
       this.#policy.lateReturn === 'interrupted-if-signal-read' &&
       !this.#hasReadSignal
     this.#end(interruption === undefined || isExcused ? own : interruption, thrown)

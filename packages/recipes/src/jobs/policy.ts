@@ -36,8 +36,6 @@ export interface JobPolicy {
 }
 
 export interface TimeoutPolicy {
-  /** Whether the attempt ends at the timeout. If not, it ends when its function does. */
-  readonly endsAttempt: boolean
   readonly keepsProcessAlive: boolean
   readonly message: (name: string, timeoutMs: number) => string
 }
@@ -55,7 +53,6 @@ export const policies = {
     signalAfterEnd: 'stays',
     // The item stays held, so a handler that ignores its signal never runs beside the next attempt.
     timeout: {
-      endsAttempt: false,
       keepsProcessAlive: true,
       message: (_name, ms) => `the handler exceeded its timeout of ${ms} ms`,
     },
@@ -69,11 +66,10 @@ export const policies = {
     lateReturn: 'interrupted-if-signal-read',
     signalAfterEnd: 'follows-grant',
     timeout: {
-      endsAttempt: true,
       keepsProcessAlive: false,
       message: (name, ms) => `schedule ${name} timed out after ${ms} ms`,
     },
-    // After a timeout, the next run starts beside an overdue function. `timeoutMs` caps this value.
+    // An overdue function causes a warning, and keeps its schedule.
     graceMs: 5_000,
     backoff: { firstMs: 1_000, maxMs: hourMs },
     warningPause: { firstMs: 60_000, maxMs: hourMs },

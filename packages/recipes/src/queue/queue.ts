@@ -16,6 +16,7 @@ import { portOf } from './address.ts'
 import { bytesEncoding, type Encoding, jsonEncoding, textEncoding } from './encodings.ts'
 import { type Management, management } from './management.ts'
 import { type Producer, producer } from './put/producer.ts'
+import { type Scheduling, scheduling } from './schedules/calls.ts'
 import { type Taking, taking } from './take/taker.ts'
 import { oldQueueOf, oldQueuePaths } from './upgrade/old-queue.ts'
 import { checkedSettings, type ProcessOptions, type QueueHandler } from './worker/options.ts'
@@ -39,7 +40,7 @@ export interface Queue<T = Uint8Array> extends Producer<T>, Taking<T> {
 }
 
 /** All calls of a queue. */
-export interface WorkQueue<T = Uint8Array> extends Queue<T>, Management<T> {
+export interface WorkQueue<T = Uint8Array> extends Queue<T>, Management<T>, Scheduling<T> {
   /**
    * Starts a worker that calls `handler` for each item, until `stop()`, a drain or the peer's stop.
    * An item whose handler throws is tried again after a delay, and kept as failed after its last attempt.
@@ -75,6 +76,7 @@ export function queue<T = unknown>(
     ...producer(address, { capacity, encode }),
     ...taking(address, decode),
     ...management(address, decode),
+    ...scheduling(address, { encode, decode }),
     process(handler, options = {}) {
       const settings = checkedSettings(handler, options)
       return startWorker({ peer, path, name, decode, handler, settings })

@@ -1,7 +1,11 @@
-/** Decides which past occurrences a leader still runs. */
-import { previousOfCron } from '../queue/schedules/cron.ts'
-import { type CatchUp, previousOccurrence } from '../queue/schedules/occurrences.ts'
-import { nextOfRule, type ScheduleRule } from '../queue/schedules/rule.ts'
+/** Decides which past occurrences still run, and counts the others. */
+import type { CatchUp } from '../queue/schedules/occurrences.ts'
+import {
+  dateGraceMs,
+  nextOfRule,
+  previousOfRule,
+  type ScheduleRule,
+} from '../queue/schedules/rule.ts'
 
 export interface Gap {
   /** The last recorded occurrence. */
@@ -16,9 +20,6 @@ export interface Gap {
 
 /** The most missed occurrences to catch up at once. Earlier ones are skipped. */
 export const maxCatchUp = 1_000
-
-/** A date this long before the start of its scheduler still runs, so that `new Date()` means now. */
-const graceMs = 1_000
 
 /** An occurrence in a time zone is slow to compute, so only this many share a turn of the loop. */
 const occurrencesPerSlice = 20
@@ -35,12 +36,11 @@ export async function overdue(
   const { last, now, catchUp, inForce, startedAt } = gap
   if ('once' in rule) {
     const isMissed = inForce === rule && catchUp !== 'none'
-    const isOwed = isMissed || rule.once >= startedAt - graceMs
+    const isOwed = isMissed || rule.once >= startedAt - dateGraceMs
     return isOwed && rule.once > last && rule.once <= now ? [rule.once] : []
   }
   if (catchUp === 'none' || inForce === undefined) return []
-  const previous = (at: number) =>
-    'cron' in rule ? previousOfCron(rule, at) : previousOccurrence(rule, at)
+  const previous = (at: number) => previousOfRule(rule, at)
   const due: number[] = []
   let seen = 0
   for (let at = previous(Math.floor(now) + 1); at !== undefined && at > last; at = previous(at)) {

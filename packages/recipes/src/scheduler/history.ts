@@ -1,7 +1,7 @@
 /** The history of a schedule: one key with its latest runs, newest first. */
 import type { Json } from '@quorate/peer'
 import { encodeJson, recordIn, recordOf } from '../keys/json.ts'
-import { isInstant, type Local, type ScheduleKeys, type StoredRun } from './keys.ts'
+import { isInstant, type Local, numberIn, type ScheduleKeys, type StoredRun } from './keys.ts'
 
 const outcomes = ['succeeded', 'failed', 'interrupted', 'skipped'] as const
 
@@ -26,7 +26,11 @@ export interface ScheduleRun {
   readonly isTriggered: boolean
 }
 
-export type HistoryEntry = Omit<ScheduleRun, 'at'> & { readonly at: number }
+export interface HistoryEntry extends Omit<ScheduleRun, 'at'> {
+  readonly at: number
+  /** The number of the attempt's item in the queue. */
+  readonly item?: number | undefined
+}
 
 export interface History {
   readonly entries: readonly HistoryEntry[]
@@ -35,8 +39,8 @@ export interface History {
 }
 
 /** Each run rewrites the key, so it must stay small. */
-export const maxEntries = 30
-export const maxHistoryBytes = 12 * 1_024
+const maxEntries = 30
+const maxHistoryBytes = 12 * 1_024
 const maxErrorLength = 500
 
 export function readHistory(local: Local, keys: ScheduleKeys): History {
@@ -78,14 +82,23 @@ export function encodeHistory({ entries, skippedUntil }: History): Uint8Array {
   }
 }
 
+export type RunLabel = Pick<StoredRun, 'at' | 'peer' | 'attempt' | 'isTriggered' | 'item'>
+
 /** The entry for an attempt whose peer has not recorded its end. */
-export function cutOffEntry({ at, peer, attempt, isTriggered }: StoredRun): HistoryEntry {
-  const error = `${peer} stopped or lost its session during the run`
-  return { at, outcome: 'interrupted', error, durationMs: 0, peer, attempt, count: 1, isTriggered }
+export function cutOffEntry(run: RunLabel): HistoryEntry {
+  const error = `${run.peer} stopped or lost its session during the run`
+  return entryOf(run, { outcome: 'interrupted', error, durationMs: 0 })
+}
+
+export function entryOf(
+  { at, peer, attempt, isTriggered, item }: RunLabel,
+  end: Pick<HistoryEntry, 'outcome' | 'error' | 'durationMs'>,
+): HistoryEntry {
+  return { at, ...end, peer, attempt, count: 1, isTriggered, item }
 }
 
 function decodeEntry(stored: Json): HistoryEntry[] {
-  const { at, outcome, error, durationMs, peer, attempt, count, isTriggered } =
+  const { at, outcome, error, durationMs, peer, attempt, count, isTriggered, item } =
     recordOf(stored) ?? {}
   const known = outcomes.find((one) => one === outcome)
   if (!isInstant(at) || known === undefined || typeof peer !== 'string') return []
@@ -98,6 +111,7 @@ function decodeEntry(stored: Json): HistoryEntry[] {
     attempt: typeof attempt === 'number' ? attempt : 1,
     count: typeof count === 'number' ? count : 1,
     isTriggered: isTriggered === true,
+    item: numberIn(item),
   }
   return [entry]
 }

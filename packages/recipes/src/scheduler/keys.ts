@@ -7,23 +7,23 @@ import type { RecipeState } from '../arguments.ts'
 import { recordIn } from '../keys/json.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { nameOfSegment, segmentOf } from '../names/escaping.ts'
-import { longestKey, recipePath } from '../names/recipe-keys.ts'
+import { recipePath } from '../names/recipe-keys.ts'
 import { latest } from '../queue/schedules/rule.ts'
 
 export type Local = RecipeState['local']
 
 export interface ScheduleKeys {
-  /** The last occurrence that a leader has claimed, and the rule. */
+  /** The last occurrence that was started or skipped, and the rule. It also names the native queue. */
   readonly record: string
-  /** The folder of the candidates. */
-  readonly election: string
-  /** Exists while a run is in progress or waits for its next attempt. */
+  /** The parent of the next three keys. */
+  readonly folder: string
+  /** Exists from just before the job is called until its end is recorded. */
   readonly run: string
   readonly history: string
-  /** Exists while a requested run has not started. */
+  /** Exists while a requested run is not in the queue yet. */
   readonly trigger: string
-  /** What the last leader that resigned has left for the next one. */
-  readonly handover: string
+  /** The folder of the election that schedulers of the previous release hold. */
+  readonly election: string
 }
 
 export function keysOf(name: string): ScheduleKeys {
@@ -31,69 +31,37 @@ export function keysOf(name: string): ScheduleKeys {
   const folder = `/recipes/schedule-runs/${segmentOf(name)}`
   return {
     record,
-    election: recipePath('elections', `schedules/${name}`),
+    folder,
     run: `${folder}/run`,
     history: `${folder}/history`,
     trigger: `${folder}/trigger`,
-    handover: `${folder}/handover`,
+    election: recipePath('elections', `schedules/${name}`),
   }
 }
 
 /** The subtrees that hold all keys of this schedule, or of every schedule. */
 export function scheduleFolders(name: string | undefined): string[] {
-  if (name) return Object.values(keysOf(name))
+  if (name) {
+    const { record, folder, election } = keysOf(name)
+    return [record, folder, election]
+  }
   const plain = ['/recipes/schedules', '/recipes/schedule-runs', '/recipes/elections/schedules']
   return [...plain, '/recipes/escaped/schedules', '/recipes/escaped/elections']
 }
 
 /** @throws QuorateError ERR_QUORATE_PATH: a key of the schedule exceeds `limits.pathBytes` */
 export function checkKeys(local: Local, keys: ScheduleKeys): void {
-  for (const path of [longestKey('elections', keys.election), keys.record, keys.handover]) {
-    local.get(path)
-  }
+  for (const path of [keys.record, keys.history, keys.election]) local.get(path)
 }
 
 /**
- * Lists the names that have a record or a candidate. It omits a name that its key has cut short, and
- * one that no scheduler could use.
+ * Lists the names that have a record. It omits a name that its key has cut short, and one that no
+ * scheduler could use.
  */
 export function storedNames(local: Local): string[] {
-  const plain = keysBelow(local, '/recipes/schedules')
-  const escaped = escapedNames(local, '/recipes/escaped/schedules')
-  const names = new Set([...plain, ...escaped].filter((name) => isUsable(local, name)))
-  visitActive(local, (name) => names.add(name))
-  return [...names].sort()
-}
-
-/**
- * Visits the `storedNames` that have a candidate. Each past `Date` leaves a record behind.
- * `run` gets one task for each folder, and may delay it.
- */
-export function visitActive(
-  local: Local,
-  visit: (name: string) => void,
-  run = (task: () => void): void => task(),
-): void {
-  const offer = (election: string) => {
-    const name = /^schedules\/(.+)$/s.exec(election)?.[1]
-    if (name !== undefined && isUsable(local, name)) visit(name)
-  }
-  const namesIn = (election: string) => local.children(`/recipes/elections/${election}`).names
-  const search = (election: string) => {
-    const below = namesIn(election).map((name) => `${election}/${name}`)
-    const folders = below.filter(
-      (one) => !/\/candidate-\d{16}$/.test(one) || namesIn(one).length > 0,
-    )
-    if (folders.length < below.length) offer(election)
-    for (const folder of folders) run(() => search(folder))
-  }
-  search('schedules')
-  for (const name of escapedNames(local, '/recipes/escaped/elections')) run(() => offer(name))
-}
-
-function escapedNames(local: Local, folder: string): string[] {
-  const all = local.children(folder).names.map(nameOfSegment)
-  return all.filter(({ isTruncated }) => !isTruncated).map(({ name }) => name)
+  const escaped = local.children('/recipes/escaped/schedules').names.map(nameOfSegment)
+  const whole = escaped.filter(({ isTruncated }) => !isTruncated).map(({ name }) => name)
+  return [...keysBelow(local, '/recipes/schedules'), ...whole].filter((one) => isUsable(local, one))
 }
 
 function isUsable(local: Local, name: string): boolean {
@@ -119,46 +87,28 @@ export function isInstant(value: Json | undefined): value is number {
   return typeof value === 'number' && Math.abs(value) <= latest
 }
 
-/** An attempt that is in progress, or has ended and is to be repeated. */
+/** An attempt whose end is not in the history yet. */
 export type StoredRun = {
   readonly at: number
   readonly attempt: number
   readonly isTriggered: boolean
   readonly startedAt: number
   readonly peer: string
-  /** The key of the leader that started it. Once that key is gone, the attempt is cut off. */
-  readonly candidate: string
-  /** The record's `last` at that time. If that differs, later occurrences have run. */
-  readonly last: number | undefined
-  /** Set once the attempt has ended: when the next one is due. */
-  readonly retryAt?: number | undefined
+  readonly timeoutMs: number | undefined
+  /** The number of its item, and its claim. Both are undefined if the previous release stored it. */
+  readonly item: number | undefined
+  readonly claim: number | undefined
 }
 
 export function readRun(local: Local, keys: ScheduleKeys): StoredRun | undefined {
-  const { at, attempt, isTriggered, startedAt, peer, candidate, last, retryAt } =
+  const { at, attempt, isTriggered, startedAt, peer, timeoutMs, item, claim } =
     recordIn(local.get(keys.run)?.value) ?? {}
-  if (!isInstant(at) || !isInstant(startedAt) || typeof attempt !== 'number') return undefined
-  if (typeof peer !== 'string' || typeof candidate !== 'string') return undefined
-  return {
-    at,
-    attempt,
-    isTriggered: isTriggered === true,
-    startedAt,
-    peer,
-    candidate,
-    last: isInstant(last) ? last : undefined,
-    retryAt: isInstant(retryAt) ? retryAt : undefined,
-  }
+  if (!isInstant(at) || !isInstant(startedAt)) return undefined
+  if (typeof attempt !== 'number' || typeof peer !== 'string') return undefined
+  const numbers = { timeoutMs: numberIn(timeoutMs), item: numberIn(item), claim: numberIn(claim) }
+  return { at, attempt, isTriggered: isTriggered === true, startedAt, peer, ...numbers }
 }
 
-export type Handover = {
-  /** The leader that resigned has dealt with every occurrence up to this time. */
-  readonly since: number
-  /** The key of the candidate that is to lead. Those ahead of it pass the schedule on. */
-  readonly to: string | undefined
-}
-
-export function readHandover(local: Local, keys: ScheduleKeys): Handover | undefined {
-  const { since, to } = recordIn(local.get(keys.handover)?.value) ?? {}
-  return isInstant(since) ? { since, to: typeof to === 'string' ? to : undefined } : undefined
+export function numberIn(value: Json | undefined): number | undefined {
+  return typeof value === 'number' ? value : undefined
 }

@@ -1,47 +1,39 @@
 /**
- * Runs a job on a schedule, on the elected leader among the peers that have the same scheduler.
+ * Runs a job on a schedule, on one of the peers that have the same scheduler. Each run is an item of
+ * the schedule's own queue, and each scheduler is a worker of that queue.
  *
- * By default, each occurrence runs at most once. The leader records it with a compare-and-set before
- * running it, so of two peers that believe they lead, only one runs it. If a leader dies during a
- * run, another peer repeats the run only if `attempts` allows. A resource that a paused leader must
- * not touch has to compare fencing tokens.
+ * An occurrence enters the queue once, because the same entry advances the schedule's record by a
+ * compare-and-set. From there it runs at least once, or at most once with `attempts: 1`, and one run
+ * at a time. A resource that a paused peer must not touch has to compare fencing tokens.
  */
 
-import {
-  type AbortOptions,
-  type Jobs,
-  OperationAbandonedError,
-  onAbort,
-  type QuorateError,
-} from '@quorate/peer'
-import { detached } from '@quorate/peer/stateless'
+import { type AbortOptions, onAbort } from '@quorate/peer'
+import { detached, type Queue } from '@quorate/peer/stateless'
 import { checkName, checkOptions, checkPeer } from '../arguments.ts'
-import type { Held } from '../ephemeral/held.ts'
 import { releasedError } from '../errors.ts'
-import { registerJob } from '../jobs/names.ts'
+import { type JobRegistration, registerJob } from '../jobs/names.ts'
 import { titleOf } from '../jobs/policy.ts'
-import { capacityRetryMs, isCapacityError, isRefusal } from '../keys/outcomes.ts'
-import { type DueTime, dueClockOf, uncorrected } from '../peer/due-clock.ts'
+import { dueClockOf } from '../peer/due-clock.ts'
 import type { KeyPeer } from '../peer/key-peer.ts'
 import { PeerCache } from '../peer/peer-cache.ts'
 import { eitherDayWarning } from '../queue/schedules/cron-dialect.ts'
 import { nextOfRule } from '../queue/schedules/rule.ts'
+import type { WorkerRole } from '../queue/worker/role.ts'
+import { Worker } from '../queue/worker/worker.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { eitherSignal } from '../waiting/either-signal.ts'
-import { pauseOn } from '../waiting/pause.ts'
-import { untilSlice } from '../waiting/time-slices.ts'
-import { textOf } from '../warning.ts'
-import { electionOf } from './candidates.ts'
-import type { ScheduleContext, SchedulerClock } from './context.ts'
-import type { ScheduleRun } from './history.ts'
+import type { ScheduleContext } from './context.ts'
+import { readHistory, type ScheduleRun } from './history.ts'
+import { dueId, isPending } from './items.ts'
 import { checkKeys, keysOf } from './keys.ts'
-import { ScheduleLeader } from './leader.ts'
 import { type SchedulerOptions, settleOptions } from './options.ts'
+import { Planner, yields } from './planner.ts'
 import { readRecord } from './record.ts'
-import { ScheduleReporter } from './runs/reporter.ts'
+import { ScheduleReporter } from './reporter.ts'
+import { Roster } from './roster.ts'
+import { ScheduleRunner } from './runner.ts'
 import { scheduleStatus } from './status.ts'
 import { requestRun } from './trigger.ts'
-import { standAside } from './wrong-clock.ts'
 
 export type { Occurrence, SchedulerOptions } from './options.ts'
 
@@ -54,10 +46,10 @@ export interface Scheduler extends AsyncDisposable {
   /** The next time at which the schedule is due, on whichever peer. Undefined after its `Date`. */
   readonly next: Date | undefined
   /**
-   * Asks the peer that leads the schedule for one extra run, after any run in progress. Resolves
+   * Asks for one extra run, after any run in progress. Resolves
    * when the request is stored. Requests that are made before that run starts share it.
    *
-   * @throws QuorateError ERR_QUORATE_NO_SCHEDULER: no peer has the schedule, or its leader is too old
+   * @throws QuorateError ERR_QUORATE_NO_SCHEDULER: no peer has the schedule
    */
   trigger: (options?: AbortOptions) => Promise<void>
   /** Lists the latest runs of all peers, newest first: at most 30, as up to date as `state.get`. */
@@ -77,27 +69,12 @@ export interface Scheduler extends AsyncDisposable {
  */
 export function scheduler(peer: KeyPeer, name: string, options: SchedulerOptions): Scheduler {
   checkPeer(peer)
-  const { time } = peer.jobs
-  const dueClock = dueClockOf(peer)
-  const clock: SchedulerClock = {
-    now: dueClock.now,
-    wait: (ms, signal) => pauseOn(time, ms, signal),
-  }
-  return startScheduler(peer, name, { ...options, clock }, dueClock)
-}
-
-export function startScheduler(
-  peer: KeyPeer,
-  name: string,
-  { clock, ...options }: SchedulerOptions & { readonly clock: SchedulerClock },
-  dueClock: DueTime = uncorrected(clock.now),
-): Scheduler {
-  checkPeer(peer)
   checkName(name)
   const settled = settleOptions(options)
   const keys = keysOf(name)
   // Validate the scheduler's paths now, rather than in the background.
   checkKeys(peer.state.local, keys)
+  const clock = dueClockOf(peer)
   const reporter = new ScheduleReporter(peer, name, clock.now)
   const ambiguity = typeof options.schedule === 'string' && eitherDayWarning(options.schedule)
   if (ambiguity) {
@@ -106,9 +83,15 @@ export function startScheduler(
       return true
     })
   }
-  const { jobs } = peer
-  const times = { clock, dueClock, startedAt: dueClock.stamp() }
-  return new RunningScheduler({ ...settled, ...times, peer, jobs, name, keys, reporter })
+  return new RunningScheduler({
+    ...settled,
+    peer,
+    name,
+    keys,
+    clock,
+    reporter,
+    startedAt: clock.stamp(),
+  })
 }
 
 const warnedOfDays = new PeerCache<true>('cron-warnings')
@@ -117,32 +100,24 @@ const duplicateText =
   ' already has a scheduler on this peer, which keeps running; stop that one first, or get the peer ' +
   'from sharedPeer() so that a reloaded module replaces its jobs'
 
-type LifecycleField = 'stopped' | 'leaving' | 'earlierSince' | 'replaced' | 'beginJob'
-
 class RunningScheduler implements Scheduler {
   readonly #context: ScheduleContext
   readonly #end = new AbortController()
   readonly #ended: Promise<void>
-  /** Whether a warning has said that the scheduler cannot run, and it still cannot. */
-  #isBlocked = false
 
-  constructor(context: Omit<ScheduleContext, LifecycleField>) {
-    const { peer, jobs, name, reporter } = context
-    const title = titleOf('schedule', name)
-    const registration = registerJob(peer, title, this.#end.signal)
+  constructor(context: Omit<ScheduleContext, 'cutOff' | 'leaving'>) {
+    const { peer, name, keys, reporter } = context
+    const { signal } = this.#end
+    const registration = registerJob(peer, titleOf('schedule', name), signal)
     if (registration.isDuplicate) reporter.warn(duplicateText)
-    const ending = eitherSignal(registration.replaced, this.#end.signal)
-    const leaving = eitherSignal(ending.signal, jobs.closing)
-    this.#context = {
-      ...context,
-      stopped: this.#end.signal,
-      leaving: leaving.signal,
-      earlierSince: registration.earlierSince,
-      replaced: registration.replaced,
-      beginJob: sharedJob(jobs, title),
-    }
-    this.#ended = detached(() => this.#keep()).finally(() => {
-      for (const { release } of [leaving, ending, registration]) release()
+    const ending = eitherSignal(registration.replaced, signal)
+    const leaving = eitherSignal(ending.signal, peer.jobs.closing)
+    const cutOff = eitherSignal(signal, peer.jobs.drainDeadline)
+    this.#context = { ...context, cutOff: cutOff.signal, leaving: leaving.signal }
+    const end = () => this.#end.abort(leaving.signal.reason ?? releasedError(keys.record))
+    if (leaving.signal.aborted) end()
+    this.#ended = detached(() => work(this.#context, registration, end)).finally(() => {
+      for (const { release } of [cutOff, leaving, ending, registration]) release()
     })
   }
 
@@ -177,74 +152,62 @@ class RunningScheduler implements Scheduler {
 
   async [Symbol.asyncDispose](): Promise<void> {
     // A drain ends the scheduler by itself, and lets the current run finish.
-    if (this.#context.jobs.closing.aborted) await this.#ended
+    if (this.#context.peer.jobs.closing.aborted) await this.#ended
     await this.stop()
-  }
-
-  async #keep(): Promise<void> {
-    const { peer, jobs, keys, leaving } = this.#context
-    const election = electionOf(peer, keys)
-    while (!leaving.aborted) {
-      try {
-        await untilSlice(jobs.time)
-        await this.#lead(await election.acquire('candidate', { signal: leaving }))
-      } catch (error) {
-        await this.#onError(error)
-      }
-      await standAside(this.#context)
-    }
-    this.#end.abort(leaving.reason)
-  }
-
-  async #lead(held: Held): Promise<void> {
-    const { jobs, keys, beginJob } = this.#context
-    // A drain waits until the next peer can lead, not only for the run.
-    let endJob = () => {}
-    const unsubscribe = onAbort(jobs.closing, () => {
-      endJob = beginJob()
-    })
-    try {
-      await using _ = held
-      const end = await new ScheduleLeader(this.#context, held).lead(() => {
-        this.#isBlocked = false
-      })
-      if (end === 'finished') this.#end.abort(releasedError(keys.record))
-    } finally {
-      unsubscribe()
-      endJob()
-    }
-  }
-
-  /** Losing leadership does not stop the scheduler. It campaigns again, behind the others. */
-  async #onError(error: unknown): Promise<void> {
-    const { leaving, reporter, clock } = this.#context
-    if (leaving.aborted || error instanceof OperationAbandonedError) return
-    const passing = [
-      'ERR_QUORATE_FORCE_RELEASED',
-      'ERR_QUORATE_KEY_MISSING',
-      'ERR_QUORATE_RELEASED',
-      'ERR_QUORATE_SESSION_OVER',
-      'ERR_QUORATE_VERSION_MISMATCH',
-    ] as const satisfies readonly QuorateError['code'][]
-    if (isRefusal(error, ...passing)) return
-    if (!isCapacityError(error)) {
-      if (!isRefusal(error, 'ERR_QUORATE_STOPPED')) reporter.warn(' has stopped', { err: error })
-      return this.#end.abort(error)
-    }
-    if (!this.#isBlocked) reporter.warn(` cannot run, and keeps trying: ${textOf(error)}`)
-    this.#isBlocked = true
-    await clock.wait(capacityRetryMs, leaving)
   }
 }
 
-/** Like `jobs.begin`, but calls that overlap count as one job, so that a drain names it once. */
-function sharedJob(jobs: Jobs, description: string): () => () => void {
-  let users = 0
-  let end = () => {}
-  return () => {
-    if (users++ === 0) end = jobs.begin(description)
-    return () => {
-      if (--users === 0) end()
-    }
+/** Runs the planner and the worker, and calls `end` after the last run. Never rejects. */
+async function work(
+  context: ScheduleContext,
+  { earlierSince }: JobRegistration,
+  end: () => void,
+): Promise<void> {
+  const { peer, name, keys, leaving, cutOff, clock } = context
+  const { attempts, maxCrashes, backoffMs, timeoutMs } = context
+  const runner = new ScheduleRunner(context, {
+    since: () => planner.since,
+    wake: () => planner.wake(),
+  })
+  const roster = new Roster(context, () => worker.wake())
+  const role: WorkerRole = {
+    cutOff,
+    mayClaim: (queue, key) =>
+      !runner.isRunning &&
+      clock.settle()?.then(worker.wake) === undefined &&
+      !isOutdated(context, queue) &&
+      roster.isTurnOf(queue, key),
+    perform: (held, options) => runner.perform(held, options),
+    onDropped: (item) => runner.onDropped(item),
   }
+  const single = { concurrency: 1, groupConcurrency: 1, rate: undefined, keepFailed: undefined }
+  const settings = { ...single, attempts, maxCrashes, backoffMs, timeoutMs }
+  const stopping = new AbortController()
+  const unsubscribe = onAbort(leaving, () => stopping.abort())
+  if (leaving.aborted) stopping.abort()
+  const worker: Worker<never> = new Worker(
+    { peer, path: keys.record, name, settings, role },
+    stopping,
+  )
+  const planner: Planner = new Planner(
+    context,
+    { worker, isRunning: () => runner.isRunning },
+    earlierSince,
+  )
+  await Promise.all([worker.run(), planner.run().then(() => stopping.abort())])
+  end()
+  unsubscribe()
+  roster.stop()
+  runner.stop()
+}
+
+/** Whether a retry waits although the next occurrence is due. The planner is about to replace it. */
+function isOutdated(context: ScheduleContext, queue: Queue): boolean {
+  const { peer, keys, clock } = context
+  const due = queue.ids.get(dueId)
+  if (!isPending(due) || !due.isTried || due.state === 'active') return false
+  const history = readHistory(peer.state.local, keys)
+  const { last, inForce } = readRecord(context, history)
+  const next = inForce && last !== undefined ? nextOfRule(inForce, last) : undefined
+  return next !== undefined && next <= clock.now() && yields(context, history, due)
 }

@@ -1,13 +1,22 @@
 /** Read-only views of schedules. They read this replica, and need no scheduler and no quorum. */
 import { checkPeer, type RecipePeer } from '../arguments.ts'
 import { recordIn } from '../keys/json.ts'
+import { recipeKeys } from '../names/recipe-keys.ts'
+import { portOf } from '../queue/address.ts'
 import { describeRule, nextOfRule, storedRule } from '../queue/schedules/rule.ts'
-import { candidatesOf } from './candidates.ts'
 import { cutOffEntry, readHistory, type ScheduleRun, withEntry } from './history.ts'
-import { isInstant, keysOf, readRun, storedNames } from './keys.ts'
+import {
+  isInstant,
+  keysOf,
+  readRun,
+  type ScheduleKeys,
+  type StoredRun,
+  storedNames,
+} from './keys.ts'
+import { oldRunOf, oldSchedulers } from './upgrade.ts'
 
 export interface ScheduleStatus {
-  /** The schedule, for display. It is `unknown` until a leader has stored it. */
+  /** The schedule, for display. It is `unknown` until a scheduler has stored it. */
   readonly schedule: string
   /** The first occurrence that was neither run nor skipped. It is in the past if that is overdue. */
   readonly next: Date | undefined
@@ -24,7 +33,12 @@ export interface ScheduleStatus {
 /** Lists the schedules that a peer has now, or whose record is still stored, sorted by name. */
 export function scheduleNames(peer: RecipePeer): string[] {
   checkPeer(peer)
-  return storedNames(peer.state.local)
+  const names = new Set(storedNames(peer.state.local))
+  for (const { path, consumers } of portOf(peer).all()) {
+    const key = consumers.size > 0 ? recipeKeys.parse(path) : undefined
+    if (key?.kind === 'schedules' && !key.isTruncated) names.add(key.name)
+  }
+  return [...names].sort()
 }
 
 /** Describes a schedule as this replica sees it. An unknown name has no peers and no history. */
@@ -36,11 +50,9 @@ export function scheduleStatus(peer: RecipePeer, name: string): ScheduleStatus {
   const rule = storedRule(schedule)
   const { entries, skippedUntil = Number.NEGATIVE_INFINITY } = readHistory(local, keys)
   const next = rule && isInstant(last) ? nextOfRule(rule, Math.max(last, skippedUntil)) : undefined
-  const candidates = candidatesOf(local, keys)
-  const stored = readRun(local, keys)
-  const run = stored?.retryAt === undefined ? stored : undefined
-  const isRunning = run !== undefined && run.candidate === candidates[0]?.path
-  // The next leader records a run that was cut off, but there may be no next leader.
+  const run = oldRunOf(local, keys)?.retryAt === undefined ? readRun(local, keys) : undefined
+  const isRunning = run !== undefined && isInProgress(peer, keys, run)
+  // Another scheduler records a run that was cut off, but there may be none.
   const all = run === undefined || isRunning ? entries : withEntry(entries, cutOffEntry(run))
   return {
     schedule: rule === undefined ? 'unknown' : describeRule(rule),
@@ -48,7 +60,28 @@ export function scheduleStatus(peer: RecipePeer, name: string): ScheduleStatus {
     running: isRunning
       ? { at: new Date(run.at), startedAt: new Date(run.startedAt), peer: run.peer }
       : undefined,
-    peers: new Set(candidates.map(({ peer }) => peer)).size,
-    history: all.map((entry) => ({ ...entry, at: new Date(entry.at) })),
+    peers: countPeers(peer, keys),
+    history: all.map(({ item, ...entry }) => ({ ...entry, at: new Date(entry.at) })),
   }
+}
+
+/** When the run in progress times out. A run beyond that time keeps its schedule until it ends. */
+export function runDeadline(peer: RecipePeer, name: string): number | undefined {
+  const keys = keysOf(name)
+  const run = readRun(peer.state.local, keys)
+  if (run?.timeoutMs === undefined || !isInProgress(peer, keys, run)) return undefined
+  return run.startedAt + run.timeoutMs
+}
+
+/** Counts the peers that have a scheduler of this schedule. */
+export function countPeers({ jobs, state }: RecipePeer, keys: ScheduleKeys): number {
+  const consumers = portOf({ jobs }).get(keys.record)?.consumers.values() ?? []
+  const sessions = new Set(Array.from(consumers, ({ session }) => session))
+  return sessions.size + oldSchedulers(state.local, keys).length
+}
+
+function isInProgress({ jobs, state }: RecipePeer, keys: ScheduleKeys, run: StoredRun): boolean {
+  if (run.item === undefined) return oldRunOf(state.local, keys)?.isInProgress === true
+  const item = portOf({ jobs }).get(keys.record)?.items.get(run.item)
+  return item?.state === 'active' && item.claim === run.claim
 }

@@ -1,14 +1,14 @@
-/** Asks for an extra run, through a key that the schedule's leader watches and deletes. */
+/** Asks for an extra run, through a key that a scheduler exchanges for an item of its queue. */
 import { type AbortOptions, QuorateError } from '@quorate/peer'
 import { checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
 import { encodeJson } from '../keys/json.ts'
 import { unlessRefused } from '../keys/outcomes.ts'
 import { confirmClock, dueClockOf } from '../peer/due-clock.ts'
-import { candidatesOf } from './candidates.ts'
 import { keysOf } from './keys.ts'
+import { countPeers } from './status.ts'
 
 /**
- * Asks the peer that leads the schedule for one extra run, after any run in progress. Resolves when
+ * Asks for one extra run, after any run in progress. Resolves when
  * the request is stored. Requests that are made before that run starts share it.
  *
  * @throws QuorateError ERR_QUORATE_NO_SCHEDULER: no peer has the schedule
@@ -22,7 +22,7 @@ export async function triggerSchedule(
   await requestRun(peer, name, options, false)
 }
 
-/** `hasScheduler` says that the caller has one, which may not have joined the election yet. */
+/** `hasScheduler` says that the caller has one, which may not be listed yet. */
 export async function requestRun(
   peer: RecipePeer,
   name: string,
@@ -34,8 +34,7 @@ export async function requestRun(
   const { signal } = options
   const keys = keysOf(name)
   await state.sync({ signal })
-  const [leader] = candidatesOf(state.local, keys)
-  if (leader === undefined && !hasScheduler) {
+  if (!hasScheduler && countPeers(peer, keys) === 0) {
     const text = `cannot trigger schedule ${name}: no peer has a scheduler of that name; start one first`
     throw new QuorateError('ERR_QUORATE_NO_SCHEDULER', text, { name })
   }

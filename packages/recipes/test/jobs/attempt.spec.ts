@@ -78,13 +78,6 @@ describe('an attempt', () => {
     assert.equal((await ended).outcome, 'failed')
   })
 
-  it('of a schedule ends at its timeout, even after an earlier interruption', async () => {
-    const { attempt, ended, stop, fire } = started('schedule', 50)
-    stop.abort('stop')
-    fire(50)
-    assert.deepEqual([(await ended).cause, attempt.signal.reason], ['timeout', 'stop'])
-  })
-
   it('keeps both the interruption and what the function threw after it', async () => {
     const { ended, finish, stop } = started('shards')
     stop.abort('stop')

@@ -125,7 +125,7 @@ describe("due times by the majority's clock", function () {
       assert(second - first > 950 && second - first < 3_000, `after ${second - first} ms`)
     })
 
-    it(`move a schedule off a peer whose clock is ${direction}, until it is right`, async () => {
+    it(`move a schedule off a peer whose clock is ${direction}`, async () => {
       const runs = (await found(3)).slice(0, 3)
       const ticks = tick(runs)
       await cluster.until('it runs', () => ticks.length > 1)
@@ -135,11 +135,11 @@ describe("due times by the majority's clock", function () {
       step(wrong, jumpMs)
       await cluster.until('it goes on', () => ticks.length > before + 3)
       assert(ticks.slice(before).every(({ name }) => name !== wrong.peer.name))
-      assert.deepEqual([peers(), warnings.length], [2, 1])
+      assert.deepEqual([peers(), warnings.length], [3, 1])
       // A jump ahead ends the session, so only a jump back leaves time for a handover.
       if (jumpMs < 0) assert(ticks.every(({ at }, i) => at === (ticks[0]?.at ?? 0) + 500 * i))
       step(wrong, -jumpMs)
-      await cluster.until('it campaigns again', () => peers() === 3)
+      await cluster.until('it still runs', () => ticks.length > before + 6)
       assert.deepEqual(
         ticks.filter((one) => !isOnTime(one)),
         [],

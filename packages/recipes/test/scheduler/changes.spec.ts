@@ -1,11 +1,11 @@
 /** Schedulers with a date, a changed schedule, or a full store. */
 import assert from 'node:assert/strict'
 import { QuorateError } from '@quorate/peer'
-import { type SchedulerOptions, startScheduler } from '../../src/scheduler/scheduler.ts'
+import { type CatchUp, type SchedulerOptions, scheduler } from '../../src/index.ts'
 import { collectWarnings, settled, startCluster } from '../support/calls.ts'
 import type { PeerRun, SimulatedCluster } from '../support/cluster.ts'
-import { withState } from '../support/overridden-peer.ts'
-import { pauseIn } from '../support/pause.ts'
+import { onClock } from '../support/on-clock.ts'
+import { overlaid } from '../support/overridden-peer.ts'
 
 describe('a scheduler', function () {
   this.timeout(60_000)
@@ -25,24 +25,15 @@ describe('a scheduler', function () {
     offsetMs = hourMs
   })
 
-  function start(
-    schedule: SchedulerOptions['schedule'],
-    catchUp?: 'last' | 'all',
-    peer = run.peer,
-  ) {
-    const clock = { now, wait: pauseIn(run) }
-    return startScheduler(peer, 'job', {
-      schedule,
-      catchUp,
-      clock,
-      run: ({ at }) => runs.push(+at),
-    })
+  function start(schedule: SchedulerOptions['schedule'], catchUp?: CatchUp, jobs = {}) {
+    const options = { schedule, catchUp, run: ({ at }) => runs.push(+at) }
+    return scheduler(onClock(run, now, jobs), 'job', options)
   }
 
   async function runBriefly(...args: Parameters<typeof start>): Promise<void> {
-    const scheduler = start(...args)
+    const job = start(...args)
     await cluster.run(500)
-    await settled(cluster, scheduler.stop())
+    await settled(cluster, job.stop())
   }
 
   it('runs once at a date, also with two replicas and a restart', async () => {
@@ -56,7 +47,7 @@ describe('a scheduler', function () {
     assert.match(warnings.join(), /already has a scheduler on this peer/)
   })
 
-  it('runs at a date that passes during its election', async () => {
+  it('runs at a date that passes while it starts', async () => {
     await runBriefly(new Date(now() - 1))
     assert.equal(runs.length, 1)
   })
@@ -65,14 +56,24 @@ describe('a scheduler', function () {
     const date = new Date(now() + hourMs)
     await runBriefly(date)
     offsetMs += 2 * hourMs
-    await runBriefly(date)
+    await runBriefly(date, 'none')
     assert.deepEqual(runs, [])
     assert.match(warnings.join(), /schedule job does not run, because its date .* has passed/)
     await runBriefly(date, 'last')
     assert.deepEqual(runs, [+date])
   })
 
-  for (const catchUp of ['last', 'all'] as const) {
+  it('catches up on a stored date by default, but not on one that had passed when it was new', async () => {
+    await runBriefly(new Date(now() - hourMs / 2))
+    assert.deepEqual(runs, [])
+    const date = new Date(now() + hourMs)
+    await runBriefly(date)
+    offsetMs += 2 * hourMs
+    await runBriefly(date)
+    assert.deepEqual(runs, [+date])
+  })
+
+  for (const catchUp of [undefined, 'last', 'all'] as const) {
     it(`catches up (${catchUp}) after a change only on what was due before it too`, async () => {
       await runBriefly('0 2 * * *', catchUp)
       offsetMs += 5 * hourMs
@@ -96,11 +97,11 @@ describe('a scheduler', function () {
     ] as const) {
       it(`neither runs nor skips the nights since ${year} (catchUp: ${catchUp})`, async () => {
         offsetMs = Date.UTC(year, 0, 1, 1, 59, 50)
-        const scheduler = start('0 2 * * *', catchUp)
+        const job = start('0 2 * * *', catchUp)
         await cluster.run(500)
         offsetMs = noon + 14 * hourMs - 20_000
         await cluster.run(22_000)
-        await settled(cluster, scheduler.stop())
+        await settled(cluster, job.stop())
         assert.deepEqual(runs, nights.slice(0, 1))
         assert.doesNotMatch(warnings.join(), /skip/)
       })
@@ -136,16 +137,15 @@ describe('a scheduler', function () {
   it('warns once while the store is full, and runs when there is space', async () => {
     let isFull = true
     const full = new QuorateError('ERR_QUORATE_STORE_FULL', 'the store is full')
-    const peer = withState(run.peer, (state) => ({
-      create: (...args: Parameters<typeof state.create>) =>
-        isFull ? Promise.reject(full) : state.create(...args),
-    }))
-    const scheduler = start({ every: 100 }, undefined, peer)
+    const { queues } = run.peer.jobs
+    const submit = (path, action, options) =>
+      isFull && action.type === 'put' ? Promise.reject(full) : queues.submit(path, action, options)
+    const job = start({ every: 100 }, undefined, { queues: overlaid(queues, { submit }) })
     await cluster.run(3_500)
     assert.equal(warnings.length, 1)
     assert.match(warnings.join(), /schedule job cannot run.*the store is full/)
     isFull = false
     await cluster.until('it runs', () => runs.length > 0)
-    await settled(cluster, scheduler.stop())
+    await settled(cluster, job.stop())
   })
 })

@@ -1,10 +1,9 @@
 /** Schedulers under faults: nothing runs twice, and what is due is caught up. */
 
 import assert from 'node:assert/strict'
-import type { Peer } from '@quorate/peer'
-import { startScheduler } from '../../src/scheduler/scheduler.ts'
-import { overlaid, withOnlyLastName, withoutChecks, withState } from '../support/overridden-peer.ts'
-import { pauseIn } from '../support/pause.ts'
+import { type Peer, realTime } from '@quorate/peer'
+import { scheduler } from '../../src/scheduler/scheduler.ts'
+import { overlaid, withState } from '../support/overridden-peer.ts'
 import { type ApplicationRun, FaultInjector } from '../support/troubles.ts'
 import { useWorldTime } from '../support/world-time.ts'
 
@@ -13,20 +12,18 @@ const everyMs = 200
 async function run(seed: number, through?: (peer: Peer) => Peer) {
   const runs = new Map<number, string>()
   const problems = new Set<string>()
-  const application = async ({ name, peer, run: processRun, pause }: ApplicationRun) => {
-    const { world } = injector.cluster
-    // Several leaders would print a warning for each run that they take from each other.
+  const application = async ({ name, peer, pause }: ApplicationRun) => {
     const jobs = overlaid(peer.jobs, { logger: { warn() {} } })
-    const one = startScheduler(overlaid(peer, { jobs }), 'job', {
+    const one = scheduler(overlaid(peer, { jobs }), 'job', {
       schedule: { every: everyMs },
       catchUp: 'all',
+      attempts: 1,
       run: async ({ at }) => {
         const before = runs.get(at.getTime())
         if (before !== undefined) problems.add(`${at.getTime()} ran at ${before} and at ${name}`)
         runs.set(at.getTime(), name)
         await pause(1, 50)
       },
-      clock: { now: () => world.now, wait: pauseIn(processRun) },
     })
     one.signal.addEventListener('abort', () => problems.add(`${name}: ${one.signal.reason}`))
   }
@@ -34,8 +31,7 @@ async function run(seed: number, through?: (peer: Peer) => Peer) {
   const injector = new FaultInjector({ seed, application, through, target })
   using _time = useWorldTime(injector.cluster.world)
   await injector.run(30_000)
-  const { world } = injector.cluster
-  const healedAt = world.now
+  const healedAt = realTime.dateNow()
   const isCaughtUp = () => [...runs.keys()].some((at) => at > healedAt + 1_000)
   await injector.expect('it goes on', isCaughtUp)
   const all = [...runs.keys()].toSorted((a, b) => a - b)
@@ -59,41 +55,19 @@ describe('schedulers in the simulated world', function () {
     }
   })
 
-  /** Hides all but the last candidate, so that several peers believe they lead. */
-  const manyLead = ({ state }: Peer) => withOnlyLastName(state)
-
-  it('nothing runs twice even where more than one believes that it leads', async () => {
-    const { problems, leaders } = await run(1, (peer) => withState(peer, () => manyLead(peer)))
-    assert.deepEqual([problems, leaders > 1], [[], true])
-  })
-
-  const sabotages: [string, RegExp, (peer: Peer) => Peer][] = [
-    [
-      'an unchecked record with several leaders',
-      /ran at/,
-      (peer) =>
-        withState(peer, () => ({
-          ...manyLead(peer),
-          ...withoutChecks(peer.state),
-        })),
-    ],
-    [
-      'a key that outlives its session',
-      /it goes on/,
-      (peer) =>
-        withState(peer, () => ({
-          create: (path: string, value: Uint8Array, options: object) =>
-            peer.state.create(path, value, { ...options, ephemeral: false }),
-        })),
-    ],
-  ]
-  for (const [what, words, through] of sabotages) {
-    it(`${what} is noticed`, async () => {
-      const found: string[] = []
-      for (let seed = 1; seed < 10 && !words.test(found.join('\n')); seed++) {
-        found.push(...(await run(seed, through)).problems)
-      }
-      assert.match(found.join('\n'), words)
+  it('a record that does not advance with its occurrence is noticed', async () => {
+    let writes = 0
+    const forgetful = ({ state }: Peer) => ({
+      transaction() {
+        const real = state.transaction()
+        const set = real.set.bind(real)
+        const isLost = (path: string) => path === '/recipes/schedules/job' && ++writes % 5 === 0
+        return Object.assign(real, {
+          set: (path, value) => (isLost(path) ? real : set(path, value)),
+        })
+      },
     })
-  }
+    const { problems } = await run(1, (peer) => withState(peer, () => forgetful(peer)))
+    assert.match(problems.join('\n'), /ran at/)
+  })
 })

@@ -1,16 +1,13 @@
 /** Schedulers that replace each other on a shared peer, as they do when a module is reloaded. */
 import assert from 'node:assert/strict'
 import { scheduleStatus } from '../../src/index.ts'
-import { candidatesOf } from '../../src/scheduler/candidates.ts'
-import { keysOf } from '../../src/scheduler/keys.ts'
-import { startScheduler } from '../../src/scheduler/scheduler.ts'
+import { scheduler } from '../../src/scheduler/scheduler.ts'
 import { collectWarnings, settled, startCluster } from '../support/calls.ts'
 import type { PeerRun, SimulatedCluster } from '../support/cluster.ts'
-import { overlaid } from '../support/overridden-peer.ts'
+import { onClock } from '../support/on-clock.ts'
 import { pauseIn } from '../support/pause.ts'
 
 const every = 2_000
-const keys = keysOf('report')
 
 describe('a scheduler that replaces another', function () {
   this.timeout(60_000)
@@ -34,18 +31,16 @@ describe('a scheduler that replaces another', function () {
   /** Starts the next version of the job. */
   function load({ index = 0, schedule = { every }, durationMs = 0 } = {}) {
     const replica = replicas[index] ?? assert.fail()
-    const { jobs } = replica.peer
-    const time = overlaid(jobs.time, { dateNow: now })
-    const peer = overlaid(replica.peer, { jobs: overlaid(jobs, { isShared: true, time }) })
+    const peer = onClock(replica, now, { isShared: true })
     const version = ++versions
     const wait = pauseIn(replica)
-    return startScheduler(peer, 'report', {
+    return scheduler(peer, 'report', {
       schedule,
+      catchUp: 'none',
       async run({ at }) {
         runs.push({ at: +at, version })
         if (durationMs > 0) await wait(durationMs)
       },
-      clock: { now, wait },
     })
   }
 
@@ -62,13 +57,6 @@ describe('a scheduler that replaces another', function () {
     await afterNextRun()
     assert.deepEqual(runs.slice(length), [expected])
     assert.deepEqual(warnings, [])
-  }
-
-  /** Takes the schedule from its leader, without a handover. */
-  async function deposeLeader(): Promise<void> {
-    const { state } = replicas[0]?.peer ?? assert.fail()
-    await settled(cluster, state.delete(candidatesOf(state.local, keys)[0]?.path ?? assert.fail()))
-    await cluster.run(100)
   }
 
   function outcomesOf(at: number): string[] {
@@ -117,8 +105,6 @@ describe('a scheduler that replaces another', function () {
     const at = await afterNextRun()
     offsetMs += at + 300 - now()
     void leader.stop()
-    const { local } = replicas[1]?.peer.state ?? assert.fail()
-    await cluster.until('it is handed over', () => local.get(keys.handover) !== undefined)
     load()
     await expectNextRun({ at, version: 3 })
   })
@@ -140,29 +126,6 @@ describe('a scheduler that replaces another', function () {
     load({ durationMs: 500 })
     await cluster.run(every)
     assert.deepEqual([outcomesOf(at), outcomesOf(at + every)], [['succeeded'], ['skipped']])
-  })
-
-  it('does not run an occurrence that another leader has skipped since', async () => {
-    load()
-    const at = await afterNextRun()
-    load()
-    await cluster.run(100)
-    load({ index: 1 })
-    await cluster.run(100)
-    offsetMs += at + 300 - now()
-    await deposeLeader()
-    await deposeLeader()
-    assert.deepEqual(outcomesOf(at), ['skipped'])
-  })
-
-  it('does not use the handover again after a run', async () => {
-    load()
-    await afterNextRun()
-    load()
-    const at = await afterNextRun()
-    offsetMs += at + 300 - now()
-    await deposeLeader()
-    assert.deepEqual(outcomesOf(at), ['skipped'])
   })
 
   it('does not run what fell due after the last scheduler had stopped', async () => {

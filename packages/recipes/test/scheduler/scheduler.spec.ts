@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import type { QuorateError } from '@quorate/peer'
-import { type Scheduler, startScheduler } from '../../src/scheduler/scheduler.ts'
+import { type Scheduler, scheduler } from '../../src/scheduler/scheduler.ts'
 import { type Member, type PeerRun, SimulatedCluster } from '../support/cluster.ts'
-import { pauseIn } from '../support/pause.ts'
+import { onClock } from '../support/on-clock.ts'
 
 const key = '/recipes/schedules/nightly'
 const dayMs = 24 * 60 * 60_000
@@ -25,12 +25,15 @@ describe('a scheduler', function () {
 
   /** Starts a scheduler on simulated time. */
   function start(run: PeerRun): Scheduler {
-    return startScheduler(run.peer, 'nightly', {
-      schedule: { every: 100 },
-      catchUp: 'all',
-      run: ({ at }) => runs.push(at.getTime()),
-      clock: { now: () => cluster.world.now, wait: pauseIn(run) },
-    })
+    return scheduler(
+      onClock(run, () => cluster.world.now),
+      'nightly',
+      {
+        schedule: { every: 100 },
+        catchUp: 'all',
+        run: ({ at }) => runs.push(at.getTime()),
+      },
+    )
   }
 
   async function record({ peer: { state } }: PeerRun, last: number): Promise<void> {

@@ -1,8 +1,8 @@
 /** Schedulers that are stopped and started again, as at each deployment. */
 import assert from 'node:assert/strict'
-import { startScheduler } from '../../src/scheduler/scheduler.ts'
+import { scheduler } from '../../src/scheduler/scheduler.ts'
 import { type Member, SimulatedCluster } from '../support/cluster.ts'
-import { pauseIn } from '../support/pause.ts'
+import { onClock } from '../support/on-clock.ts'
 
 const everyMs = 20
 
@@ -20,12 +20,15 @@ describe('a scheduler that is stopped', function () {
     const runs: number[] = []
     for (let steps = 0; steps < 60; steps++) {
       const count = runs.length
-      const one = startScheduler(run.peer, 'job', {
-        schedule: { every: everyMs },
-        catchUp: 'all',
-        run: ({ at }) => runs.push(at.getTime()),
-        clock: { now: () => world.now, wait: pauseIn(run) },
-      })
+      const one = scheduler(
+        onClock(run, () => world.now),
+        'job',
+        {
+          schedule: { every: everyMs },
+          catchUp: 'all',
+          run: ({ at }) => runs.push(at.getTime()),
+        },
+      )
       await cluster.until('it runs', () => runs.length > count)
       for (let step = 0; step < steps; step++) await cluster.until('a step', nextStep())
       let isStopped = false

@@ -76,7 +76,7 @@ describe('a schedule seen from another peer', function () {
   it('is readable and runs although its keys are damaged', async () => {
     await using logged = await loggedCluster({ size: 1 })
     const { cluster, peers } = logged
-    const { election, ...keys } = keysOf('job')
+    const { election, folder, ...keys } = keysOf('job')
     const junk = '{"entries":[null,{"at":1e300}],"at":"x","last":[],"since":null,"schedule":5}'
     for (const path of Object.values(keys)) await peers[0].state.text.set(path, junk)
     const empty = {

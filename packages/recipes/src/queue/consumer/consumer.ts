@@ -181,12 +181,12 @@ export class QueueConsumer {
     this.#session = undefined
   }
 
-  get #key(): string {
+  get key(): string {
     return keyOfConsumer({ session: this.#port.session() ?? 0, number: this.#number })
   }
 
   #isListed(): boolean {
-    return this.#port.get(this.#address.path)?.consumers.has(this.#key) === true
+    return this.#port.get(this.#address.path)?.consumers.has(this.key) === true
   }
 
   /** Whether an action can be sent. If not, the loop is woken when that may have changed. */
@@ -236,7 +236,7 @@ export class QueueConsumer {
   #step(): void {
     const { peer, path } = this.#address
     const owner = this.#owner
-    const [queue, key] = [this.#port.get(path), this.#key]
+    const [queue, key] = [this.#port.get(path), this.key]
     const reports = this.#reports.splice(0, maxReports)
     if (this.#reports.length > 0) this.#waiter.wake()
     const isOpen = !owner.closing.aborted
@@ -310,7 +310,7 @@ export class QueueConsumer {
 
   #send(reports: Report[], action: WorkAction): void {
     const { claim, listing, occurrences, startedThrough } = action
-    const key = this.#key
+    const key = this.key
     this.#inFlight++
     this.#claiming += claim?.count ?? 0
     if (claim?.admits.length) this.#isAdmitting = true
@@ -320,7 +320,7 @@ export class QueueConsumer {
         resolve(result.codes[occurrences.length + i] === 'done')
       this.#upkeep.onApplied()
       if (claim !== undefined) this.#arrived.push({ claim, result })
-      const isCurrent = this.#inFlight === 1 && key === this.#key
+      const isCurrent = this.#inFlight === 1 && key === this.key
       if (listing?.concurrency && isCurrent && !this.#isListed())
         this.#pauseAfter(new Error('the queues have too many workers; stop some'))
     }
@@ -369,11 +369,11 @@ export class QueueConsumer {
     const itemOf = (number: number) => this.#port.get(path)?.items.get(number)
     for (const { claim, result } of this.#arrived.splice(0)) {
       const { revision, claimed, dropped } = result
-      let [key, since] = [this.#key, realTime.performanceNow()]
+      let [key, since] = [this.key, realTime.performanceNow()]
       for (const number of claimed) {
         if (realTime.performanceNow() - since > maxStartingMs) {
           await untilSlice(peer.jobs.time)
-          ;[key, since] = [this.#key, realTime.performanceNow()]
+          ;[key, since] = [this.key, realTime.performanceNow()]
         }
         const item = itemOf(number)
         // The session may have ended since the claim, or the process was paused.

@@ -33,7 +33,7 @@ export function producer<T>(
   address: QueueAddress,
   { capacity, encode }: { readonly capacity: number | undefined } & Pick<Encoding<T>, 'encode'>,
 ): Producer<T> {
-  const { peer, path } = address
+  const { path } = address
   const add = async (value: T, options: PutOptions, waits: boolean) => {
     const item = checkedItem(address, () => encode(value, path), options)
     // Each capacity has its own line, because there may be space for one and not another.
@@ -45,9 +45,7 @@ export function producer<T>(
     if (code === 'exists' || (code === 'ignored' && item.transaction !== undefined))
       throw itemExistsError(path, item.id as string)
     if (code !== 'store-full') return code !== 'at-capacity'
-    const { bytes, bytesAtMost: limit } = peer.inspect().store
-    const text = `${path}: the item does not fit the store's limit of ${limit} bytes; let workers empty the queues, or delete keys or failed items`
-    throw new QuorateError('ERR_QUORATE_STORE_FULL', text, { size: bytes + item.bytes, limit })
+    throw storeFullError(address, 'item', item.bytes)
   }
   return {
     async put(value, options = {}) {
@@ -55,6 +53,16 @@ export function producer<T>(
     },
     tryPut: (value, options = {}) => add(value, options, false),
   }
+}
+
+export function storeFullError(
+  { peer, path }: QueueAddress,
+  what: string,
+  size: number,
+): QuorateError {
+  const { bytes, bytesAtMost: limit } = peer.inspect().store
+  const text = `${path}: the ${what} does not fit the store's limit of ${limit} bytes; let workers empty the queues, or delete keys or failed items`
+  return new QuorateError('ERR_QUORATE_STORE_FULL', text, { size: bytes + size, limit })
 }
 
 function rulesOf(

@@ -18,20 +18,25 @@ import type { Encoding } from '../encodings.ts'
 import { explanationOf, type Loss, Losses } from './losses.ts'
 import type { QueueHandler, QueueJob, WorkerSettings } from './options.ts'
 import { retryDelayOf } from './retry-delay.ts'
+import type { WorkerRole } from './role.ts'
 
-export interface WorkerDefinition<T> extends QueueAddress {
-  readonly name: string
+interface Handling<T> {
   readonly decode: Encoding<T>['decode']
   readonly handler: QueueHandler<T>
-  readonly settings: WorkerSettings
+  readonly role?: undefined
 }
+
+export type WorkerDefinition<T> = QueueAddress & {
+  readonly name: string
+  readonly settings: WorkerSettings
+} & (Handling<T> | { readonly role: WorkerRole })
 
 const maxErrorLength = 1_000
 
 export class ItemRunner<T> {
   readonly #definition: WorkerDefinition<T>
   readonly #consumer: QueueConsumer
-  readonly #reporter: JobReporter<'queue'>
+  readonly #reporter: JobReporter<'queue' | 'schedule'>
   readonly #losses: Losses
   /** The attempts whose handlers have read their signals. */
   readonly #listening = new Map<HeldItem, RunningAttempt>()
@@ -39,7 +44,7 @@ export class ItemRunner<T> {
   constructor(
     definition: WorkerDefinition<T>,
     consumer: QueueConsumer,
-    reporter: JobReporter<'queue'>,
+    reporter: JobReporter<'queue' | 'schedule'>,
   ) {
     this.#definition = definition
     this.#consumer = consumer
@@ -58,8 +63,9 @@ export class ItemRunner<T> {
 
   /** Calls `freeSlot` at least once, when the worker may start another item. Only a bug rejects. */
   async run(held: HeldItem, freeSlot: () => void): Promise<void> {
-    const { peer, name, handler, settings } = this.#definition
-    const { drainDeadline } = peer.jobs
+    const definition = this.#definition
+    const { peer, name, role, settings } = definition
+    const drainDeadline = role?.cutOff ?? peer.jobs.drainDeadline
     const { item, sessionSignal } = held
     this.#losses.watch(sessionSignal)
     let loss: Loss = { cause: 'other' }
@@ -68,7 +74,7 @@ export class ItemRunner<T> {
       return held.isHeld ? undefined : { cause: 'lost', error: held.loss }
     }
     const options: AttemptOptions = {
-      kind: 'queue',
+      kind: role === undefined ? 'queue' : 'schedule',
       name,
       jobs: peer.jobs,
       grant: { signals: [sessionSignal, drainDeadline], check },
@@ -83,7 +89,13 @@ export class ItemRunner<T> {
         freeSlot()
       },
     }
-    const end = await startAttempt(options, (attempt) => handler(this.#jobOf(held, attempt))).ended
+    const end = await (definition.role === undefined
+      ? startAttempt(options, (attempt) =>
+          definition.handler(this.#jobOf(held, attempt, definition)),
+        ).ended
+      : definition.role.perform(held, options))
+    if (end === 'unstarted') return this.#consumer.undo(item)
+    if (end === 'over') return this.#consumer.tell(item, completion)
     this.#listening.delete(held)
     if (end.cause === 'lost') {
       const attempt = item.attempts
@@ -98,20 +110,27 @@ export class ItemRunner<T> {
       // In a minority the report would wait for ever.
       const isRecorded = await unlessAborted(reported, sessionSignal).catch(() => false)
       if (!isRecorded && end.cause === 'returned')
-        this.#onLost(held, this.#refundIfOutage(held), unrecorded, {})
+        this.#onLost(
+          held,
+          loss.cause === 'other' ? this.#refundIfOutage(held) : loss,
+          unrecorded,
+          {},
+        )
     }
-    this.#reporter.publish(end, end.cause === 'timeout')
+    if (role === undefined) this.#reporter.publish(end, end.cause === 'timeout')
   }
 
   /** The claim has failed this item, because it has no attempt left. */
   reportFailed(item: Item): void {
+    const { role } = this.#definition
+    if (role !== undefined) return role.onDropped(item)
     this.#warn(item, `is kept as failed: ${item.error}`, { attempt: item.attempts })
     this.#reporter.publish({ outcome: 'failed', durationMs: 0 })
   }
 
   /** A value that does not decode fails the attempt. */
-  #jobOf(held: HeldItem, attempt: RunningAttempt): QueueJob<T> {
-    const { decode, path } = this.#definition
+  #jobOf(held: HeldItem, attempt: RunningAttempt, { decode }: Handling<T>): QueueJob<T> {
+    const { path } = this.#definition
     const { item, fencingToken } = held
     const listening = this.#listening
     return {
@@ -157,7 +176,8 @@ export class ItemRunner<T> {
 
   /** With one attempt, an occurrence of a schedule that has begun is never repeated. */
   #refund(item: Item): void {
-    const isOnlyRun = item.at !== undefined && this.#definition.settings.attempts === 1
+    const { role, settings } = this.#definition
+    const isOnlyRun = (item.at !== undefined || role !== undefined) && settings.attempts === 1
     if (!isOnlyRun) this.#consumer.tell(item, { type: 'refund' })
   }
 
@@ -178,6 +198,7 @@ export class ItemRunner<T> {
   }
 
   #warn(item: Item, text: string, fields: Record<string, unknown> = {}): void {
+    if (this.#definition.role !== undefined) return
     const id = item.isIdGenerated ? undefined : item.id
     const subject = id === undefined ? 'an item' : `the item ${JSON.stringify(id)}`
     const { group } = item

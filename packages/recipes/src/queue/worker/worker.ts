@@ -9,6 +9,7 @@ import { JobReporter } from '../../jobs/reporter.ts'
 import { dueClockOf } from '../../peer/due-clock.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
 import { Waiter } from '../../waiting/waiter.ts'
+import { portOf } from '../address.ts'
 import { type ConsumerOwner, QueueConsumer } from '../consumer/consumer.ts'
 import type { HeldItem } from '../consumer/held-item.ts'
 import { attemptsLeft, CrashGate } from './crash-gate.ts'
@@ -37,14 +38,14 @@ export function startWorker<T>(definition: WorkerDefinition<T>): QueueWorker {
   return { stop, [Symbol.asyncDispose]: () => stop() }
 }
 
-class Worker<T> implements ConsumerOwner {
+export class Worker<T> implements ConsumerOwner {
   readonly about: ConsumerOwner['about']
   readonly rules: ConsumerOwner['rules']
   readonly closing: AbortSignal
   readonly #definition: WorkerDefinition<T>
   readonly #stopping: AbortController
   readonly #title: string
-  readonly #reporter: JobReporter<'queue'>
+  readonly #reporter: JobReporter<'queue' | 'schedule'>
   readonly #consumer: QueueConsumer
   readonly #runner: ItemRunner<T>
   readonly #gate: CrashGate
@@ -63,8 +64,9 @@ class Worker<T> implements ConsumerOwner {
     this.closing = stopping.signal
     this.#definition = definition
     this.#stopping = stopping
-    this.#title = titleOf('queue', name)
-    this.#reporter = new JobReporter(peer, 'queue', name)
+    const kind = definition.role === undefined ? 'queue' : 'schedule'
+    this.#title = titleOf(kind, name)
+    this.#reporter = new JobReporter(peer, kind, name)
     this.#consumer = new QueueConsumer(definition, this)
     this.#runner = new ItemRunner(definition, this.#consumer, this.#reporter)
     this.#gate = new CrashGate({ peer, path, settings, wake: this.#consumer.wake })
@@ -96,7 +98,20 @@ class Worker<T> implements ConsumerOwner {
     this.#runner.stop()
   }
 
-  readonly freeSlots = () => this.#freeSlots
+  /** The key under which the queue lists it. */
+  get key(): string {
+    return this.#consumer.key
+  }
+
+  readonly wake = () => this.#consumer.wake()
+  readonly isImpatient = () => this.#definition.role !== undefined && this.freeSlots() > 0
+
+  readonly freeSlots = (): number => {
+    const { peer, path, role } = this.#definition
+    const queue = role && portOf(peer).get(path)
+    return queue && !role.mayClaim(queue, this.key) ? 0 : this.#freeSlots
+  }
+
   readonly concurrency = () => (this.closing.aborted ? 0 : this.#definition.settings.concurrency)
 
   /**
@@ -147,7 +162,7 @@ class Worker<T> implements ConsumerOwner {
       this.#consumer.wake()
     }
     const running = this.#runner.run(held, freeSlot).then(ended, (err: unknown) => {
-      this.#reporter.warn('a worker gave up an item after an internal error', { err })
+      this.#warn('gave up an item after an internal error', err)
       this.#consumer.tell(item, { type: 'release' })
       ended()
     })
@@ -177,8 +192,11 @@ class Worker<T> implements ConsumerOwner {
   }
 
   readonly onError = (err: unknown): void => {
-    if (!this.#hasWarned)
-      this.#reporter.warn('a worker cannot take items or record results, and keeps trying', { err })
+    if (!this.#hasWarned) this.#warn('cannot take items or record results, and keeps trying', err)
     this.#hasWarned = true
+  }
+
+  #warn(text: string, err: unknown): void {
+    this.#reporter.warn(`${this.#definition.role ? '' : 'a worker'} ${text}`, { err })
   }
 }

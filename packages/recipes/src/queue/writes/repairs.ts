@@ -10,10 +10,10 @@ import { checkId } from '../checks.ts'
 import { whenNative } from '../upgrade/gate.ts'
 import { joinLine, type LineRules } from './line.ts'
 
-/** Resolves with whether there was such an item. Concurrent calls share their writes. */
+/** Resolves with whether there was such an item or schedule. Concurrent calls share their writes. */
 export async function changeItem(
   address: QueueAddress,
-  type: 'retry' | 'remove',
+  type: 'retry' | 'remove' | 'delete-schedules',
   id: string,
   options: AbortOptions,
 ): Promise<boolean> {
@@ -23,7 +23,7 @@ export async function changeItem(
   const rules: LineRules<{ readonly id: string; readonly bytes: number }> = {
     actionOf(members) {
       const ids = members.map((member) => member.id)
-      return type === 'remove' ? { type, ids } : { type, ids, now: nowOf(peer) }
+      return type === 'retry' ? { type, ids, now: nowOf(peer) } : { type, ids }
     },
     async serve(members, signal, send) {
       await whenNative(peer, path, { signal })

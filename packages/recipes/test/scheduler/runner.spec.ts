@@ -7,9 +7,10 @@ import {
   type Scheduler,
   scheduler,
   scheduleStatus,
-} from '../../../src/index.ts'
-import { keysOf } from '../../../src/scheduler/keys.ts'
-import { loggedCluster, toStartOfHour } from '../../support/logged-cluster.ts'
+} from '../../src/index.ts'
+import { keysOf } from '../../src/scheduler/keys.ts'
+import { runDeadline } from '../../src/scheduler/status.ts'
+import { loggedCluster, toStartOfHour } from '../support/logged-cluster.ts'
 
 const hourMs = 3_600_000
 const hourly = { every: hourMs }
@@ -40,12 +41,12 @@ describe("a schedule's runs", function () {
     assert.deepEqual(warnings, [])
   })
 
-  it('reach the history, the logger and the metrics when they fail, and run once', async () => {
+  it('reach the history, the logger and the metrics when they fail, and run once with attempts: 1', async () => {
     await using logged = await loggedCluster({ size: 1 })
     const { cluster, peers, warnings, events } = logged
     const hour = await toStartOfHour(cluster)
     const run = () => Promise.reject(new Error('CRM answered 500'))
-    const job = scheduler(peers[0], 'job', { schedule: hourly, run })
+    const job = scheduler(peers[0], 'job', { schedule: hourly, attempts: 1, run })
     await cluster.advance(1.5 * hourMs)
     const [{ durationMs, ...entry } = assert.fail(), ...older] = await job.history()
     const failed = { outcome: 'failed', error: 'CRM answered 500', peer: 'peer-1', attempt: 1 }
@@ -70,7 +71,11 @@ describe("a schedule's runs", function () {
     await using logged = await loggedCluster({ size: 1 })
     const { cluster, peers } = logged
     let thrown: unknown = null
-    const job = scheduler(peers[0], 'job', { schedule: hourly, run: () => Promise.reject(thrown) })
+    const job = scheduler(peers[0], 'job', {
+      schedule: hourly,
+      attempts: 1,
+      run: () => Promise.reject(thrown),
+    })
     await cluster.advance(40 * hourMs)
     assert.equal((await job.history()).length, 30)
     thrown = new Error('\0'.repeat(1_000_000))
@@ -159,19 +164,27 @@ describe("a schedule's runs", function () {
     })
   }
 
-  it('fail at `timeoutMs`, and the schedule goes on although the job ignores its signal', async () => {
-    await using logged = await loggedCluster({ size: 1 })
-    const { cluster, peers, events } = logged
+  it('fail at `timeoutMs`, and keep the schedule until the job ends', async () => {
+    await using logged = await loggedCluster()
+    const { cluster, peers, events, warnings } = logged
     await toStartOfHour(cluster)
+    const finish = Promise.withResolvers<void>()
     const signals: AbortSignal[] = []
-    const run = ({ signal }: Occurrence) => (signals.push(signal) === 1 ? forever() : undefined)
-    const job = scheduler(peers[0], 'job', { schedule: hourly, timeoutMs: 60_000, run })
+    const run = ({ signal }: Occurrence) => signals.push(signal) === 1 && finish.promise
+    const [job] = peers.map((peer) =>
+      scheduler(peer, 'job', { schedule: hourly, timeoutMs: 60_000, run }),
+    )
     await cluster.advance(2.5 * hourMs)
+    assert.deepEqual([signals.length, signals[0]?.reason.code], [1, 'ERR_QUORATE_JOB_TIMEOUT'])
+    assert(runDeadline(peers[2], 'job') < cluster.dateNow() - hourMs)
+    assert.match(warnings.join(), /waits for the run .* goes on after its timeout/)
+    finish.resolve()
+    await cluster.advance(10_000)
     const history = await job.history()
-    assert.deepEqual(outcomes(history), ['succeeded', 'failed'])
+    assert.deepEqual(outcomes(history), ['succeeded', 'failed', 'skipped'])
     assert.match(history[1]?.error ?? '', /timed out after 60000 ms/)
-    assert.equal(signals[0]?.reason.code, 'ERR_QUORATE_JOB_TIMEOUT')
-    assert.deepEqual([events[0]?.isTimeout, signals[1]?.aborted], [true, false])
+    assert.deepEqual([events[1]?.isTimeout, signals[1]?.aborted], [true, false])
+    assert.equal(runDeadline(peers[2], 'job'), undefined)
   })
 
   it('do not overlap a job that cleans up after its timeout', async () => {
@@ -219,7 +232,7 @@ describe("a schedule's runs", function () {
     await cluster.advance(1_000)
     await first.stop()
     await cluster.advance(2 * hourMs)
-    const job = scheduler(peers[0], 'job', { schedule: hourly, run: forever })
+    const job = scheduler(peers[0], 'job', { schedule: hourly, catchUp: 'none', run: forever })
     await cluster.advance(4 * hourMs)
     const gaps = (await job.history()).map(({ at, count }) => `${(+at - hour) / hourMs}+${count}`)
     assert.deepEqual(scheduleStatus(peers[0], 'job').running?.at, new Date(hour + 3 * hourMs))
@@ -233,7 +246,7 @@ describe("a schedule's runs", function () {
     for (const hours of [1, 2]) {
       const schedule = hours === 1 ? hourly : '@hourly'
       for (const downMs of [hours * hourMs, 0]) {
-        const job = scheduler(peers[0], 'job', { schedule, run() {} })
+        const job = scheduler(peers[0], 'job', { schedule, catchUp: 'none', run() {} })
         await cluster.advance(1_000)
         await job.stop()
         await cluster.advance(downMs)
@@ -256,6 +269,7 @@ describe("a schedule's runs", function () {
   for (const [catchUp, count] of [
     ['none', 5],
     ['last', 4],
+    [undefined, 4],
   ] as const) {
     it(`that no peer could start are skipped, with catchUp: '${catchUp}'`, async () => {
       await using logged = await loggedCluster()
@@ -274,7 +288,7 @@ describe("a schedule's runs", function () {
         [[hour + hourMs, count]],
       )
       assert.match(warnings.join(), new RegExp(`skipped ${count} occurrences since`))
-      assert.equal(warnings.join().includes('set catchUp'), catchUp === 'none')
+      assert.equal(warnings.join().includes("catchUp is 'none'"), catchUp === 'none')
     })
   }
 

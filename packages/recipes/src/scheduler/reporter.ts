@@ -1,10 +1,10 @@
 /** The warnings of one scheduler. */
 
-import { JobReporter } from '../../jobs/reporter.ts'
-import type { KeyPeer } from '../../peer/key-peer.ts'
-import { peerTables } from '../../peer/peer-cache.ts'
-import type { Counted } from '../catch-up.ts'
-import type { HistoryEntry } from '../history.ts'
+import { JobReporter } from '../jobs/reporter.ts'
+import type { KeyPeer } from '../peer/key-peer.ts'
+import { peerTables } from '../peer/peer-cache.ts'
+import type { Counted } from './catch-up.ts'
+import type { HistoryEntry } from './history.ts'
 
 /** In a test cluster without a logger, a shorter delay causes no warning: fast schedules have many. */
 const minWarnedMs = 1_000
@@ -39,7 +39,7 @@ export class ScheduleReporter extends JobReporter<'schedule'> {
     this.warn(text, { at: iso(at), attempt, ...cause })
   }
 
-  givenUp(at: number, maxCrashes: number | undefined): void {
+  givenUp(at: number, maxCrashes: number): void {
     const why = `its interrupted attempts in a row have reached maxCrashes: ${maxCrashes}`
     this.warn(`, the run that was due at ${iso(at)} is given up, because ${why}`, { at: iso(at) })
   }
@@ -58,6 +58,20 @@ export class ScheduleReporter extends JobReporter<'schedule'> {
   overrun(at: number, elapsedMs: number): void {
     if (!this.#isWorthWarning(elapsedMs) || !this.mayWarn('overrun')) return
     this.warn(` is late, because ${stillRunning(at, elapsedMs)}`, { at: iso(at), elapsedMs })
+  }
+
+  hangs(at: number): void {
+    const text = ` waits for the run that was due at ${iso(at)}, which goes on after its timeout`
+    this.warn(`${text}; make the job end when its signal aborts`, { at: iso(at) })
+  }
+
+  ahead(last: number, record: string): void {
+    if (!this.mayWarn('ahead')) return
+    const why = 'its last run is recorded for then, which is ahead of this clock'
+    const repair = `if the clocks were wrong then, delete the key ${record}`
+    this.warn(
+      ` does not run before ${iso(last)}: ${why}; ${repair}, and it restarts within a minute`,
+    )
   }
 
   cannotKeepHistory(error: unknown): void {

@@ -5,8 +5,8 @@ import {
   checkSchedule,
   nextOccurrence,
   type Schedule,
-} from '../../src/queue/schedules/occurrences.ts'
-import { maxCatchUp, overdue } from '../../src/scheduler/catch-up.ts'
+} from '../../../src/queue/schedules/occurrences.ts'
+import { maxCatchUp, overdue } from '../../../src/scheduler/catch-up.ts'
 
 const at = (text: string) => Date.parse(`${text}Z`)
 

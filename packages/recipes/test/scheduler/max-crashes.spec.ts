@@ -3,8 +3,8 @@ import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { sized } from '@quorate/kernel/test-size'
 import { World } from '@quorate/simulator/world'
-import { leaderElection, scheduler, scheduleStatus } from '../../../src/index.ts'
-import { loggedCluster } from '../../support/logged-cluster.ts'
+import { scheduler, scheduleStatus } from '../../src/index.ts'
+import { loggedCluster } from '../support/logged-cluster.ts'
 
 const yearly = { every: 365 * 86_400_000 }
 
@@ -22,14 +22,23 @@ async function play({ cluster, peers: [observer] }, endings, options) {
   }
   let leader = await start()
   await leader.job.trigger()
-  const isOver = () => observer.state.local.get('/recipes/schedule-runs/job/run') === undefined
+  const isOver = () => {
+    const { items, failed } = observer.jobs.queues.get('/recipes/schedules/job') ?? {}
+    return items?.size === failed?.size
+  }
   for (const [i, ending] of endings.entries()) {
     await cluster.until(() => attempts.length > i || (i > 0 && isOver()))
     if (attempts.length <= i) break
     if (ending === 'throws') continue
     await observer.state.sync()
     if (ending === 'expires') await cluster.expireSession(leader.peer)
-    if (ending === 'resigns') await leaderElection(observer, 'schedules/job').forceResign()
+    if (ending === 'is cut off') {
+      cluster.partition(leader.peer)
+      await cluster.until(
+        () => !leader.peer.state.session.isHeld && scheduleStatus(observer, 'job').peers === 0,
+      )
+      cluster.heal()
+    }
     if (ending === 'crashes') await cluster.crash(leader.peer)
     if (ending === 'stops') await leader.job.stop()
     if (ending === 'crashes' || ending === 'stops') leader = await start()
@@ -58,29 +67,36 @@ describe("a schedule's maxCrashes", function () {
     )
   })
 
-  it('is no limit by default', async () => {
+  it('is 3 by default, and does not count a stop or a lost quorum', async () => {
     await using logged = await loggedCluster({ size: 1 })
-    assert.equal(await play(logged, Array(5).fill('stops'), { attempts: 20 }), 6)
+    assert.equal(await play(logged, Array(5).fill('crashes'), {}), 3)
+    assert.equal(await play(logged, Array(4).fill('stops'), {}), 5)
+    assert.equal(await play(logged, Array(4).fill('is cut off'), {}), 5)
   })
 
   it('holds for more attempts than the history keeps', async () => {
     await using logged = await loggedCluster({ size: 1 })
-    const endings = [...Array(40).fill('throws'), ...Array(3).fill('resigns')]
+    const endings = [...Array(40).fill('throws'), ...Array(3).fill('crashes')]
     assert.equal(await play(logged, endings, { ...options, attempts: 100 }), 42)
-    const more = { attempts: 100, maxCrashes: 40 }
-    assert.equal(await play(logged, Array(50).fill('resigns'), more), 40)
+    assert.equal(
+      await play(logged, Array(50).fill('expires'), { attempts: 100, maxCrashes: 40 }),
+      40,
+    )
   })
 
-  it('ends a run after exactly that many interruptions in a row, in random histories', async () => {
-    const kinds = ['throws', 'throws', 'crashes', 'stops', 'expires', 'resigns']
+  it('ends a run after exactly that many crashes in a row, in random histories', async () => {
+    const kinds = ['throws', 'throws', 'crashes', 'crashes', 'stops', 'expires']
     for (let seed = 1; seed <= sized({ quick: 3, full: 20 }); seed++) {
       const random = new World(seed)
       const upTo = (count) => Math.floor(random.between(0, count))
       const endings = Array.from({ length: 2 + upTo(8) }, () => kinds[upTo(kinds.length)])
       const limits = { attempts: 4 + upTo(10), maxCrashes: 1 + upTo(4) }
-      const marks = endings.map((ending) => (ending === 'throws' ? '.' : 'x')).join('')
-      const from = marks.indexOf('x'.repeat(limits.maxCrashes))
-      const last = from < 0 ? endings.length + 1 : from + limits.maxCrashes
+      let crashes = 0
+      const isLast = (ending) => {
+        crashes = ending === 'throws' ? 0 : crashes + Number(ending !== 'stops')
+        return crashes === limits.maxCrashes
+      }
+      const last = endings.findIndex(isLast) + 1 || endings.length + 1
       await using logged = await loggedCluster({ size: 1 })
       const started = await play(logged, endings, { ...options, ...limits })
       assert.equal(started, Math.min(last, limits.attempts), `seed ${seed}: ${endings}`)

@@ -1,13 +1,11 @@
 /** Schedules that spread over the peers, and move between them. */
 import assert from 'node:assert/strict'
-import { mock } from 'node:test'
 import type { Peer } from '@quorate/peer'
-import { type Occurrence, scheduler, scheduleStatus } from '../../../src/index.ts'
-import { startScheduler } from '../../../src/scheduler/scheduler.ts'
-import { settled, startCluster } from '../../support/calls.ts'
-import type { PeerRun } from '../../support/cluster.ts'
-import { loggedCluster } from '../../support/logged-cluster.ts'
-import { pauseIn } from '../../support/pause.ts'
+import { type Occurrence, scheduler, scheduleStatus } from '../../src/index.ts'
+import { settled, startCluster } from '../support/calls.ts'
+import type { PeerRun } from '../support/cluster.ts'
+import { loggedCluster } from '../support/logged-cluster.ts'
+import { onClock } from '../support/on-clock.ts'
 
 describe('schedules on several peers', function () {
   this.timeout(60_000)
@@ -30,7 +28,7 @@ describe('schedules on several peers', function () {
       const leaders = [...runs.values()].map((list) => list.at(-1)?.peer).sort()
       assert.deepEqual(leaders, over.flatMap(({ name }) => [name, name, name]).sort())
       for (const list of runs.values()) {
-        assert.equal(new Set(list.slice(-6).map(({ fencingToken }) => fencingToken)).size, 1)
+        assert.equal(new Set(list.slice(-6).map(({ peer }) => peer)).size, 1)
       }
     }
     for (const peer of peers) await start(peer)
@@ -50,28 +48,10 @@ describe('schedules on several peers', function () {
     }
   })
 
-  it('spread without reading the records of schedules that no peer has', async () => {
+  it('spread if their names are nested or escaped', async () => {
     await using logged = await loggedCluster()
     const { cluster, peers } = logged
-    const finished = '/recipes/schedules/finished'
-    await peers[0].state.json.set(finished, { last: 0 })
-    const get = mock.method(peers[0].state.local, 'get')
-    // The keys of these names are escaped.
-    const names = ['//a', '//b']
-    for (const peer of [peers[0], peers[1]]) {
-      for (const name of names) scheduler(peer, name, { schedule: { every: 100 }, run() {} })
-      await cluster.advance(200)
-    }
-    const leaderOf = (name: string) => scheduleStatus(peers[2], name).history[0]?.peer
-    await cluster.until(() => names.some((name) => leaderOf(name) === 'peer-2'))
-    const paths = get.mock.calls.map((call) => call.arguments[0])
-    assert(paths.length > 0 && !paths.includes(finished))
-  })
-
-  it("spread if their names are nested, or look like a candidate's key", async () => {
-    await using logged = await loggedCluster()
-    const { cluster, peers } = logged
-    const names = ['a', 'a/b', `c/candidate-${'0'.repeat(16)}`]
+    const names = ['a', 'a/b', '//c']
     for (const peer of peers) {
       for (const name of names) scheduler(peer, name, { schedule: { every: 100 }, run() {} })
       await cluster.advance(200)
@@ -85,14 +65,22 @@ describe('schedules on several peers', function () {
     const [cluster] = await startCluster(3)
     const every = 20
     const runs = Array.from({ length: 3 }, () => [] as number[])
-    const leaders = new Set<string>()
+    const runners: PeerRun[] = []
+    let handovers = 0
     const start = (run: PeerRun) =>
       runs.map((list, i) =>
-        startScheduler(run.peer, `job-${i}`, {
-          schedule: { every },
-          run: ({ at, fencingToken }) => leaders.add(`${i} ${fencingToken}`) && list.push(+at),
-          clock: { now: () => cluster.world.now, wait: pauseIn(run) },
-        }),
+        scheduler(
+          onClock(run, () => cluster.world.now),
+          `job-${i}`,
+          {
+            schedule: { every },
+            run({ at }) {
+              if (runners[i] !== run) handovers++
+              runners[i] = run
+              list.push(+at)
+            },
+          },
+        ),
       )
     const processes = cluster.members.map(({ run }) => run ?? assert.fail())
     const jobs = processes.map(start)
@@ -103,7 +91,7 @@ describe('schedules on several peers', function () {
       await settled(cluster, Promise.all(jobs[i]?.map((job) => job.stop()) ?? []))
       jobs[i] = start(processes[i] ?? assert.fail())
     }
-    assert(leaders.size > 15)
+    assert(handovers > 15)
     for (const times of runs) {
       assert.deepEqual(
         times,

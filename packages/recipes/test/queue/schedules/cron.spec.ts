@@ -1,9 +1,9 @@
 /** Cron text and time zones. */
 import assert from 'node:assert/strict'
 import { scheduler } from '@quorate/recipes'
-import { nextOfRule, ruleOf, storedRule } from '../../src/queue/schedules/rule.ts'
-import { overdue } from '../../src/scheduler/catch-up.ts'
-import { Queues } from '../support/queues.ts'
+import { nextOfRule, ruleOf, storedRule } from '../../../src/queue/schedules/rule.ts'
+import { overdue } from '../../../src/scheduler/catch-up.ts'
+import { Queues } from '../../support/queues.ts'
 
 const at = (text: string) => Date.parse(`${text}Z`)
 

@@ -1,0 +1,169 @@
+/** `setSchedule`, `deleteSchedule` and `listSchedules`. */
+import type { AbortOptions } from '@quorate/peer'
+import { requireRule, type Schedule } from '@quorate/peer/stateless'
+import { checkOptions } from '../../arguments.ts'
+import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
+import { peerTables } from '../../peer/peer-cache.ts'
+import { unlessAborted } from '../../waiting/abort.ts'
+import { portOf, type QueueAddress } from '../address.ts'
+import { checkGroup, checkId, checkPriority } from '../checks.ts'
+import { type Encoding, withValue } from '../encodings.ts'
+import { storable } from '../put/options.ts'
+import { storeFullError } from '../put/producer.ts'
+import { whenNative } from '../upgrade/gate.ts'
+import { joinLine, type LineRules, type Member } from '../writes/line.ts'
+import { changeItem } from '../writes/repairs.ts'
+import { dateGraceMs, nextOfRule, ruleOf } from './rule.ts'
+import { decodeTiming, encodeTiming, type Timing } from './timing.ts'
+
+export interface ScheduleOptions extends Timing, AbortOptions {
+  /** The group of each occurrence, as for `put`. @default no group */
+  readonly group?: string | undefined
+  /** The priority of each occurrence, as for `put`. @default 0 */
+  readonly priority?: number | undefined
+}
+
+export interface QueueSchedule<T = Uint8Array> {
+  readonly id: string
+  /** Reading it throws ERR_QUORATE_VALUE if it does not decode. */
+  readonly value: T
+  /** As it was set. */
+  readonly schedule: Timing['schedule']
+  /** Undefined for an interval or a `Date`. */
+  readonly timeZone: string | undefined
+  /** Undefined after its `Date`. It is in the past while the queue has no worker. */
+  readonly next: Date | undefined
+}
+
+export interface Scheduling<T> {
+  /**
+   * Adds an item with this id and value at each due time. It replaces an earlier one that waits or has
+   * failed, and is skipped beside an active one. Setting the same schedule again changes nothing.
+   *
+   * @throws QuorateError ERR_QUORATE_OPTION, and what `put` throws
+   */
+  setSchedule: (id: string, value: T, options: ScheduleOptions) => Promise<void>
+  /**
+   * Deletes the schedule, and an occurrence that waits. A running one finishes, but is not tried
+   * again. Resolves with whether the schedule existed.
+   */
+  deleteSchedule: (id: string, options?: AbortOptions) => Promise<boolean>
+  /** Lists all schedules, sorted by id, as up to date as `state.get`. */
+  listSchedules: (options?: AbortOptions) => Promise<QueueSchedule<T>[]>
+}
+
+interface NewSchedule extends Member, Omit<Schedule, 'revision' | 'next'> {
+  /** Gives the first occurrence after the call. Confirm the clock first. */
+  readonly nextMs: () => number | undefined
+}
+
+const maxRuleLength = 1_000
+
+/** The end of this peer's last change of each schedule, while one is in progress. */
+const changesOf = peerTables<Promise<unknown>>('schedule-changes')
+
+export function scheduling<T>(
+  address: QueueAddress,
+  { encode, decode }: Encoding<T>,
+): Scheduling<T> {
+  const { peer, path } = address
+  return {
+    async setSchedule(id, value, options) {
+      const schedule = checkedSchedule(address, id, () => encode(value, path), options)
+      const { signal } = options
+      await inOrder(address, id, signal, async () => {
+        // Every replica may set all schedules at its start, which must cost no write.
+        await peer.state.sync({ signal })
+        if (isStored(address, schedule)) return
+        const line = { name: `schedule ${path}`, rules: rulesOf(address) }
+        const code = await joinLine(address, line, schedule, signal)
+        if (code === 'store-full') throw storeFullError(address, 'schedule', schedule.bytes)
+      })
+    },
+    async deleteSchedule(id, options = {}) {
+      checkId(id)
+      checkOptions(options)
+      const change = () => changeItem(address, 'delete-schedules', id, options)
+      return await inOrder(address, id, options.signal, change)
+    },
+    async listSchedules(options = {}) {
+      checkOptions(options)
+      await peer.state.sync(options)
+      const all = [...(portOf(peer).get(path)?.schedules.values() ?? [])]
+      return all
+        .sort((a, b) => (a.id < b.id ? -1 : 1))
+        .map(({ id, value, rule, next }) => {
+          const listed = {
+            id,
+            ...decodeTiming(rule),
+            next: next === undefined ? next : new Date(next),
+          }
+          return withValue(listed, () => decode(value, path))
+        })
+    },
+  }
+}
+
+/** Makes the change after this peer's earlier changes of that schedule, so that the last call wins. */
+function inOrder<Result>(
+  { peer, path }: QueueAddress,
+  id: string,
+  signal: AbortSignal | undefined,
+  change: () => Promise<Result>,
+): Promise<Result> {
+  const [changes, key] = [changesOf(peer.state), `${path}\n${id}`]
+  const before = changes.get(key)
+  const result = before === undefined ? change() : unlessAborted(before, signal).then(change)
+  const ended: Promise<unknown> = Promise.allSettled([before, result]).then(
+    () => changes.get(key) === ended && changes.delete(key),
+  )
+  changes.set(key, ended)
+  return result
+}
+
+function checkedSchedule(
+  address: QueueAddress,
+  id: string,
+  encode: () => Uint8Array,
+  options: ScheduleOptions,
+): NewSchedule {
+  checkId(id)
+  const isGiven = typeof options === 'object' && options !== null
+  requireRule('options', options, isGiven, "an object such as { schedule: '0 2 * * *' }")
+  checkOptions(options, 'schedule', 'timeZone', 'group', 'priority')
+  const { group, priority = 0 } = options
+  const parsed = ruleOf(options.schedule, options.timeZone)
+  const rule = encodeTiming(options, parsed)
+  const limit = `at most ${maxRuleLength} characters long`
+  requireRule('schedule', options.schedule, rule.length <= maxRuleLength, limit)
+  checkGroup(group)
+  checkPriority(priority)
+  const value = storable(address, encode())
+  const calledAt = dueClockOf(address.peer).stamp()
+  const nextMs = () => nextOfRule(parsed, calledAt() - ('once' in parsed ? dateGraceMs : 0))
+  const bytes = value.length + 3 * (id.length + rule.length + (group?.length ?? 0))
+  return { id, value, group, priority, rule, nextMs, bytes }
+}
+
+function isStored({ peer, path }: QueueAddress, { id, rule, group, priority, value }: NewSchedule) {
+  const stored = portOf(peer).get(path)?.schedules.get(id)
+  const isSame = stored?.rule === rule && stored.group === group && stored.priority === priority
+  return isSame && Buffer.compare(stored.value, value) === 0
+}
+
+/** A time in a zone is slow to compute, so only this many schedules share a turn of the event loop. */
+const maxPerRound = 100
+
+function rulesOf({ peer, path }: QueueAddress): LineRules<NewSchedule> {
+  return {
+    actionOf: (members) => ({
+      type: 'set-schedules',
+      schedules: members.map(({ nextMs, bytes, ...schedule }) => ({ ...schedule, next: nextMs() })),
+    }),
+    async serve(_, signal, send) {
+      await whenNative(peer, path, { signal })
+      await confirmClock(dueClockOf(peer), signal)
+      await send(maxPerRound)
+    },
+  }
+}
