@@ -5,9 +5,6 @@
  * A copy must work beside the original. `detached` needs one value for the whole process, and keeps it
  * in `processWide`, where every copy finds the same one.
  */
-/** @internal */
-
-/** @internal */
 export {
   byOrderOfStart,
   type Claim,
@@ -35,6 +32,7 @@ export {
   type StoredQueue as Queue,
   type WorkAction,
 } from '@quorate/replicated-state'
+/** @internal */
 export { syncDirectory } from '@quorate/runtime'
 export { checkPeer } from './arguments/check-peer.ts'
 export { checkedPath, checkOptions } from './arguments/operation-arguments.ts'
@@ -46,7 +44,6 @@ export { realTimeKey } from './async/real-time-key.ts'
 export { unlessAborted } from './async/unless-aborted.ts'
 export type { DueClock } from './jobs/due-clock.ts'
 export type { StallWatch } from './jobs/job-hazards.ts'
-/** @internal */
 export type { QueuePort, QueueResult } from './jobs/queue-port.ts'
 export type { Sign } from './messages/adapter-hooks.ts'
 export { checkedSize, jsonFormat } from './messages/formats.ts'

@@ -1,6 +1,13 @@
 /** Selects the keys and queues of a partial copy, in time that does not depend on the other keys. */
-import { childOf, type KeyValue, type Replica, type StatePart } from '@quorate/replicated-state'
+import {
+  childOf,
+  type KeyValue,
+  type Replica,
+  type SnapshotWriter,
+} from '@quorate/replicated-state'
 import type { Scope } from '../wire/generated/admin.js'
+
+type Part = ConstructorParameters<typeof SnapshotWriter>[2]
 
 /** The keys are selected in one step, which must not hold up the leader's heartbeats. */
 export const maxScopeNodes = 20_000
@@ -9,7 +16,7 @@ export const maxScopeNodes = 20_000
 const placeholder = { value: new Uint8Array(0), version: 1, revision: 0 }
 
 /** Returns undefined if the scope is too large. Only a whole subtree includes its queues. */
-export function partIn(replica: Replica, { paths, depth }: Scope): StatePart | undefined {
+export function partIn(replica: Replica, { paths, depth }: Scope): Part {
   const { tree } = replica
   const queues = [...(depth === 'subtree' ? replica.queues : [])].filter((queue) =>
     paths.some((path) => path === '/' || `${queue.path}/`.startsWith(`${path}/`)),

@@ -25,6 +25,7 @@ import type { Lease } from '../leases/lease.ts'
 import type { LeaseClient, LeaseOptions } from '../leases/leases.ts'
 import { copyOfKey } from '../model/copies.ts'
 import { refusalOf, TransactionFailedError } from '../model/errors.ts'
+import { refuseDeletedQueues } from '../model/queue-paths.ts'
 import type { Session } from '../model/session.ts'
 import {
   type AddOptions,
@@ -50,7 +51,6 @@ import { Transaction } from '../operations/transaction.ts'
 import { jsonCodec, textCodec } from '../views/codecs.ts'
 import { StateView } from '../views/state-view.ts'
 import type { FirstCatchUp } from './first-catch-up.ts'
-import { refuseDeletedQueues } from './queue-paths.ts'
 import { Watch } from './watch.ts'
 import { WatchScheduler } from './watch-scheduler.ts'
 

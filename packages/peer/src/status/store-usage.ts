@@ -1,7 +1,7 @@
 /** How full the store is and what fills it, for the log, `quorate doctor` and the metrics. */
 import { type FolderUsage, largestFolders } from '@quorate/replicated-state'
 import type { ClusterView } from '../contract/view.ts'
-import { isQueuePath } from '../state/queue-paths.ts'
+import { isQueuePath } from '../model/queue-paths.ts'
 
 export type { FolderUsage }
 

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { QueueAction, QueuePort } from '@quorate/peer/stateless'
 import { createTestCluster, type TestCluster } from '@quorate/testing'
+import { createPeer } from '../../src/index.ts'
 
 const path = '/recipes/queues/mail'
 
@@ -63,6 +64,24 @@ describe("the recipes' port to the queues", function () {
     await assert.rejects(submit('b', {}), { code: 'ERR_QUORATE_OPTION' })
     assert.equal((await state.json.get('/k')).value, 1)
     assert.deepEqual([...ports[0].get(path).ids.keys()], ['a'])
+  })
+
+  it('reads and watches the replica of a peer in a worker thread', async () => {
+    await using peer = await createPeer({
+      cluster: 'port',
+      discovery: { lan: false },
+      bootstrap: { expect: 1 },
+      storage: 'memory',
+      worker: true,
+    })
+    await peer.ready()
+    const port = peer.jobs.queues as QueuePort
+    await port.enable()
+    const changed = new Promise<void>((resolve) => port.watch(path, resolve))
+    await port.submit(path, putOf('a'))
+    await changed
+    const { claimed } = await claim(port)
+    assert.equal(port.get(path)?.items.get(claimed[0])?.holder, `${port.session()}/1`)
   })
 
   it("names clear() when a program deletes a queue's path", async () => {

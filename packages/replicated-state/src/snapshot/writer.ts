@@ -20,7 +20,7 @@ export interface SnapshotPace {
   readonly partBytes: number
 }
 
-export interface StatePart {
+interface StatePart {
   readonly keys: KeyList
   readonly queues: readonly QueueRecord[]
 }

@@ -9,10 +9,10 @@ import type { AbortOptions } from '../arguments/operation-arguments.ts'
 import { detached } from '../async/async-context.ts'
 import type { PeerHost } from '../contract/peer-host.ts'
 import { knownName } from '../contract/view.ts'
+import type { QueuePort, QueueResult, SubmitOptions } from '../jobs/queue-port.ts'
 import type { Session } from '../model/session.ts'
 import type { Requests } from '../operations/requests.ts'
 import { commitWith, type Transaction } from '../operations/transaction.ts'
-import type { QueuePort, QueueResult, SubmitOptions } from './queue-port.ts'
 
 export interface QueueSources {
   readonly host: Pick<PeerHost, 'id' | 'cluster'>
