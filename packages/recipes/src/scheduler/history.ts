@@ -1,7 +1,7 @@
 /** The history of a schedule: one key with its latest runs, newest first. */
 import type { Json } from '@quorate/peer'
 import { encodeJson, recordIn, recordOf } from '../keys/json.ts'
-import { isInstant, type Local, type ScheduleKeys, type StoredRun } from './keys.ts'
+import { isInstant, type Local, numberIn, type ScheduleKeys, type StoredRun } from './keys.ts'
 
 const outcomes = ['succeeded', 'failed', 'interrupted', 'skipped'] as const
 
@@ -28,7 +28,11 @@ export interface ScheduleRun {
   readonly startedAtMs?: number
 }
 
-export type HistoryEntry = Omit<ScheduleRun, 'at'> & { readonly at: number }
+export interface HistoryEntry extends Omit<ScheduleRun, 'at'> {
+  readonly at: number
+  /** The number of the attempt's item in the queue. */
+  readonly item?: number | undefined
+}
 
 export interface History {
   readonly entries: readonly HistoryEntry[]
@@ -39,8 +43,8 @@ export interface History {
 }
 
 /** Each run rewrites the key, so it must stay small. */
-export const maxEntries = 30
-export const maxHistoryBytes = 12 * 1_024
+const maxEntries = 30
+const maxHistoryBytes = 12 * 1_024
 const maxErrorLength = 500
 
 export function readHistory(local: Local, keys: ScheduleKeys): History {
@@ -89,16 +93,26 @@ function isSuccess({ outcome }: Pick<HistoryEntry, 'outcome'>): boolean {
   return outcome === 'succeeded'
 }
 
+export type RunLabel = Pick<StoredRun, 'at' | 'peer' | 'attempt' | 'isTriggered' | 'item'> & {
+  readonly startedAt?: number
+}
+
 /** The entry for an attempt whose peer has not recorded its end. */
-export function cutOffEntry(run: StoredRun): HistoryEntry {
-  const { at, peer, attempt, isTriggered, startedAt: startedAtMs } = run
-  const error = `${peer} stopped or lost its session during the run`
-  const outcome = 'interrupted'
-  return { at, outcome, error, durationMs: 0, peer, attempt, count: 1, isTriggered, startedAtMs }
+export function cutOffEntry(run: RunLabel): HistoryEntry {
+  const error = `${run.peer} stopped or lost its session during the run`
+  return entryOf(run, { outcome: 'interrupted', error, durationMs: 0 })
+}
+
+export function entryOf(
+  { at, peer, attempt, isTriggered, item, startedAt }: RunLabel,
+  end: Pick<HistoryEntry, 'outcome' | 'error' | 'durationMs'>,
+): HistoryEntry {
+  const started = startedAt !== undefined && { startedAtMs: startedAt }
+  return { at, ...end, peer, attempt, count: 1, isTriggered, item, ...started }
 }
 
 function decodeEntry(stored: Json): HistoryEntry[] {
-  const { at, outcome, error, durationMs, peer, attempt, count, isTriggered, startedAtMs } =
+  const { at, outcome, error, durationMs, peer, attempt, count, isTriggered, item, startedAtMs } =
     recordOf(stored) ?? {}
   const known = outcomes.find((one) => one === outcome)
   if (!isInstant(at) || known === undefined || typeof peer !== 'string') return []
@@ -112,6 +126,7 @@ function decodeEntry(stored: Json): HistoryEntry[] {
     count: typeof count === 'number' ? count : 1,
     isTriggered: isTriggered === true,
     ...(isInstant(startedAtMs) && { startedAtMs }),
+    item: numberIn(item),
   }
   return [entry]
 }
