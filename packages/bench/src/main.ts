@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 const programs = new Map([
   ['compare', './compare/main.ts'],
   ['bootstrap', './failover/bootstrap.ts'],
+  ['breadth', './breadth/main.ts'],
   ['express', './express/main.ts'],
   ['failover', './failover/failover.ts'],
   ['floor', './overhead/floor.ts'],
