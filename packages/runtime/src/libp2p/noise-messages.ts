@@ -19,6 +19,9 @@ export function withLength(message: Uint8Array): Uint8Array {
   return bytes
 }
 
+/** The readers share one buffer for split messages, because a large value splits nearly all of its own. */
+let spare: Uint8Array | undefined
+
 export class NoiseMessageReader {
   readonly #onMessage: (message: Uint8Array) => void
   /** The first byte of a length whose second byte has not arrived. */
@@ -26,7 +29,7 @@ export class NoiseMessageReader {
   #incomplete: Uint8Array | undefined
   #filled = 0
 
-  /** A message that is complete in one chunk shares that chunk's memory. */
+  /** A message's memory may be reused once `onMessage` returns. */
   constructor(onMessage: (message: Uint8Array) => void) {
     this.#onMessage = onMessage
   }
@@ -54,7 +57,8 @@ export class NoiseMessageReader {
       return end
     }
     // Every byte is written before the message is delivered.
-    this.#incomplete = Buffer.allocUnsafe(length)
+    this.#incomplete = (spare ?? Buffer.allocUnsafeSlow(0xffff)).subarray(0, length)
+    spare = undefined
     this.#filled = 0
     return offset
   }
@@ -67,6 +71,7 @@ export class NoiseMessageReader {
     if (this.#filled === message.byteLength) {
       this.#incomplete = undefined
       this.#onMessage(message)
+      spare = Buffer.from(message.buffer)
     }
     return offset + part.byteLength
   }

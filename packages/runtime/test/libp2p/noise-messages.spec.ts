@@ -38,6 +38,25 @@ describe('Noise messages', () => {
     }
   })
 
+  it('need no new buffer when they are split, and two readers never share one in use', () => {
+    const [buffers, seen] = [new Set(), []]
+    const readers = [1, 2].map(
+      () =>
+        new NoiseMessageReader((message) => {
+          buffers.add(message.buffer)
+          seen.push(Buffer.from(message))
+        }),
+    )
+    const messages = [60_000, 50_001].map(messageOf)
+    const streams = messages.map(withLength)
+    for (let i = 0; i < 20; i++)
+      for (const range of [[0, 100], [100]]) readers[0].push(streams[0].subarray(...range))
+    assert.equal(buffers.size, 1)
+    for (const range of [[0, 100], [100]])
+      for (const i of [0, 1]) readers[i].push(streams[i].subarray(...range))
+    assert.deepEqual(seen.slice(-2), messages)
+  })
+
   it('are not delivered while a byte is missing', () => {
     assert.deepEqual(read([withLength(messageOf(20)).subarray(0, -1)]), [])
   })

@@ -136,7 +136,7 @@ export function takeOverReads(connection: Connection, stream: Stream, reader: Re
       reader.onUndecryptable()
       return noise.abort(error as Error)
     }
-    deliver(plaintext)
+    deliver(plaintext, plaintext.buffer === message.buffer)
   })
   const undecrypted = [
     required(noise.decoder?.buffer, "Noise's decoder buffer"),
@@ -165,22 +165,23 @@ function emitReadsDirectly(socket: Socket): void {
   }
 }
 
-/** Returns a function that gives the stream's data to the reader, and all else to yamux. */
+/** Returns a function that gives the stream's data to the reader, and all else to yamux, which keeps it. */
 function plaintextHandler(
   { noise, muxer }: Layers,
   stream: YamuxStream,
   reader: Reader,
-): (plaintext: Uint8Array) => void {
+): (plaintext: Uint8Array, isBorrowed: boolean) => void {
   const streamId = required(stream.streamId, "yamux's streamId")
   const incompleteFrame = required(muxer.decoder?.buffer, "yamux's decoder buffer")
   const toYamux = required(noise.onData, "Noise's onData").bind(noise)
   const updateWindow = required(stream.sendWindowUpdate, "yamux's sendWindowUpdate").bind(stream)
   required(stream.recvWindowCapacity, "yamux's recvWindowCapacity")
-  return (plaintext) => {
+  return (plaintext, isBorrowed) => {
     const isClear = canRead(noise) && incompleteFrame.byteLength === 0 && canRead(stream)
     const data = isClear ? decodeData(streamId, plaintext) : undefined
     // yamux ends a connection that exceeds its window.
-    if (data === undefined || data.byteLength > stream.recvWindowCapacity) return toYamux(plaintext)
+    if (data === undefined || data.byteLength > stream.recvWindowCapacity)
+      return toYamux(isBorrowed ? Buffer.from(plaintext) : plaintext)
     stream.recvWindowCapacity -= data.byteLength
     reader.onData(data)
     try {
