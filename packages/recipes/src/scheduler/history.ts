@@ -83,7 +83,7 @@ export function encodeHistory({ entries, lastSuccess, skippedUntil }: History): 
     ...(isTriggered && { isTriggered }),
   }))
   for (; ; stored.pop()) {
-    const dropped = stored.some(isSuccess) ? undefined : lastSuccess
+    const dropped = stored.some(isSuccess) ? undefined : lastSuccess && { ...lastSuccess }
     const bytes = encodeJson({ entries: stored, lastSuccess: dropped, skippedUntil } as Json)
     if (bytes.length <= maxHistoryBytes) return bytes
   }
