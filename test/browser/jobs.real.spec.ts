@@ -6,6 +6,7 @@ import type { Peer } from 'quorate'
 import { type DashboardServer, serveDashboard } from 'quorate/dashboard'
 import { createTestCluster, type TestCluster } from 'quorate/testing'
 import {
+  blockGroup,
   failItems,
   failOnce,
   hangItem,
@@ -104,6 +105,26 @@ describe('Jobs in the dashboard, in a browser', function () {
     }
     assert.equal(await page.locator('img').count(), 0)
     await screenshot(page, 'queue')
+  })
+
+  it('shows a backoff, its group and the schedules, and follows the queue', async () => {
+    await using _ = await blockGroup(peer, 'hooks', odd, `answered ${markup}`)
+    const viewport = { width: 375, height: 740 }
+    const page = await open(`${server.url}#token=${token}`, { viewport })
+    await page.goto(`${server.url}#queues?name=hooks`)
+    const region = (name) => page.getByRole('region', { name })
+    await region('Delayed items').getByText(`answered ${markup}`).waitFor()
+    await region('Delayed items')
+      .getByText(/first · group .* · priority 7 .* next attempt in \d+ min/)
+      .waitFor()
+    await region('Groups').getByText('an earlier item waits for its next attempt').waitFor()
+    await region('Schedules').getByText('nightly').waitFor()
+    assert.equal(await page.locator('img').count(), 0)
+    assert.equal(await page.evaluate('document.documentElement.scrollWidth'), viewport.width)
+    await screenshot(page, 'queue-groups')
+    await queue(peer, 'hooks').clear()
+    await region('Groups').waitFor({ state: 'detached' })
+    await page.context().close()
   })
 
   it('retries all failed items, and then says that the queue has no worker', async () => {

@@ -121,6 +121,12 @@ describe('The metrics of jobs', function () {
     assert.equal(await gaugesAfter(items.resume()), '0,0 1,1')
   })
 
+  it('count the items of all groups together, without a label', async () => {
+    for (const group of ['acme', 'globex']) await queue(peer, 'hooks').text.put('', { group })
+    assert.deepEqual(await read('queue_items', peer.name, 'waiting'), [2])
+    assert.doesNotMatch(await registry.metrics(), /acme|group=/)
+  })
+
   it('show whose the shards are', async () => {
     await shareShards(cluster.peers, 'tenants', 12)
     assert.deepEqual(await read('shards', 'tenants', peer.name), [4, 8, 0])

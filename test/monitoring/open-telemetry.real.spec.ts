@@ -46,13 +46,13 @@ describe('OpenTelemetry', function () {
     })
   }
 
-  it('exports 0 for a queue whose keys are gone', async () => {
+  it('exports 0 for a queue that has been cleared', async () => {
     const { peer, readers } = await start()
     const items = async () =>
       Math.max(...((await readers[0].values('quorate.queue.items')) ?? []).map(Number))
     await queue(peer, 'mail').json.put('a')
     assert.equal(await items(), 1)
-    await peer.state.delete('/recipes/queues/mail', { recursive: true })
+    await queue(peer, 'mail').clear()
     assert.equal(await items(), 0)
   })
 })

@@ -56,14 +56,15 @@ export async function readEach<Job, Facts>(
   return all
 }
 
-export function isFailing({ failed, lacksWorker, overdue }: QueueFacts): boolean {
-  return failed > 0 || lacksWorker || overdue.length > 0
+export function isFailing({ failed, lacksWorker, overdue, lateSchedules }: QueueFacts): boolean {
+  return lacksWorker || failed + overdue.length + lateSchedules > 0
 }
 
 export function warningsOf(facts: QueueFacts, nowMs: number, line: CommandLine): QueueWarning[] {
   return [
     ...(facts.isPaused && facts.waiting > 0 ? [paused(facts, line)] : []),
     ...(facts.lacksWorker ? [noWorker(facts)] : []),
+    ...(facts.lateSchedules > 0 ? [late(facts)] : []),
     ...(facts.overdue.length > 0 ? [hungHandlers(facts, nowMs)] : []),
   ]
 }
@@ -74,12 +75,17 @@ function paused({ name, waiting }: QueueFacts, line: CommandLine): QueueWarning 
   return { queue: name, warning, remedy: 'resume it when its items can run', command }
 }
 
-function noWorker({ name, waiting }: QueueFacts): QueueWarning {
+function late({ name, lateSchedules }: QueueFacts): QueueWarning {
+  const warning = `the queue ${name} has ${counted(lateSchedules, 'schedule')} over a minute late`
+  const remedy = 'call process() on a queue of exactly this name, or delete the schedules'
+  return { queue: name, warning, remedy }
+}
+
+function noWorker({ name, waiting, isUpgrading }: QueueFacts): QueueWarning {
   return {
     queue: name,
     warning: `the queue ${name} has ${counted(waiting, 'waiting item')} and no worker, and no item was taken within ${shownDuration(idleAfterMs)}`,
-    remedy:
-      'call process() on a queue of exactly this name; ignore this if a consumer calls take() or tryTake() less often',
+    remedy: `${isUpgrading ? 'upgrade or remove each peer of an earlier release, because upgraded workers wait for that, and ' : ''}call process() on a queue of exactly this name; ignore this if a consumer calls take() or tryTake() less often`,
   }
 }
 

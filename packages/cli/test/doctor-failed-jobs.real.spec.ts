@@ -99,26 +99,38 @@ describe("doctor's warnings about failed jobs", function () {
     assert.deepEqual(await warnings(), [])
   })
 
-  it('read no more keys for a hundred times the failed items', async () => {
+  it('name a run that has timed out, for as long as it keeps its schedule', async () => {
+    const hang = Promise.withResolvers<void>()
+    await report(() => hang.promise, { timeoutMs: 60_000 }).trigger()
+    await cluster.until(() => scheduleStatus(peer, 'report').running)
+    assert.deepEqual(await warnings(), [])
+    await cluster.advance(25 * hourMs)
+    assert.match(
+      (await warnings())[0].warning,
+      /schedule report timed out 24h59m\d+s ago on peer-1/,
+    )
+    assert.doesNotMatch(JSON.stringify(await warnings(viewOf(peer, { names: [] }))), /no other run/)
+    hang.resolve()
+    await cluster.until(() => !scheduleStatus(peer, 'report').running)
+    assert.doesNotMatch(JSON.stringify(await warnings()), /no other run/)
+  })
+
+  it('read no more items for a hundred times the failed items', async () => {
     async function reads() {
       const view = viewOf(peer)
-      const { local } = view.state
+      const { failed } = peer.jobs.queues.get('/recipes/queues/mail')
       let count = 0
-      view.state.local = {
-        get: (path) => ++count && local.get(path),
-        children(path, range) {
-          const children = local.children(path, range)
-          count += children.names.length
-          return children
-        },
-      }
+      failed.reversed = () =>
+        Object.getPrototypeOf(failed)
+          .reversed.call(failed)
+          .filter(() => ++count)
       assert.equal((await warnings(view)).length, 1)
       return count
     }
     await failItems('mail', 5)
     const few = await reads()
     await failItems('mail', 495)
-    assert.equal(await reads(), few)
+    assert.deepEqual([few, await reads()], [1, 1])
   })
 
   it('name ten of many queues, with short errors, and count the others', async () => {

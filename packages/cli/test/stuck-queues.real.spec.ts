@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
-import { idleAfterMs, viewOf } from '@quorate/inspect'
+import { idleAfterMs, queueFacts, viewOf } from '@quorate/inspect'
 import { queue } from '@quorate/recipes'
 import { createTestCluster } from '@quorate/testing'
-import { watchQueues } from '../src/stuck-queues.ts'
+import { warningsOf, watchQueues } from '../src/stuck-queues.ts'
 
 describe('the second look at a queue that has not moved', function () {
   this.timeout(60_000)
@@ -18,4 +18,29 @@ describe('the second look at a queue that has not moved', function () {
       assert.equal(facts?.lacksWorker, isRefreshed)
     })
   }
+})
+
+describe("the warning about a queue's schedules", function () {
+  this.timeout(60_000)
+
+  it('comes when one is a minute late without a pause, and ends with a worker', async () => {
+    await using cluster = await createTestCluster({ size: 1 })
+    const peer = cluster.peers[0]!
+    const syncs = queue(peer, 'syncs').text
+    const warned = () => warningsOf(queueFacts(viewOf(peer), 'syncs'), 0, () => '')
+    await syncs.setSchedule('acme', '', { schedule: new Date(cluster.dateNow() + 60_000) })
+    await cluster.advance(110_000)
+    assert.deepEqual(warned(), [])
+    await cluster.advance(20_000)
+    assert.equal(warned()[0]?.warning, 'the queue syncs has 1 schedule over a minute late')
+    await syncs.pause()
+    assert.deepEqual(warned(), [])
+    await syncs.resume()
+
+    const ran: unknown[] = []
+    syncs.process(({ id }) => void ran.push(id))
+    await syncs.setSchedule('daily', '', { schedule: '@daily' })
+    await cluster.advance(2 * 86_400_000)
+    assert.deepEqual([ran, warned()], [['acme', 'daily', 'daily'], []])
+  })
 })

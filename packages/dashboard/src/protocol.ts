@@ -241,31 +241,35 @@ export interface QueueRow extends JobRow {
   readonly lacksWorker: boolean
   /** How many handlers still run long after their timeout. */
   readonly overdue: number
+  readonly schedules: number
 }
 
 export interface QueueDetails extends QueueRow {
   /** One page of them, newest first. */
-  readonly failedItems: readonly FailedItemRow[]
+  readonly failedItems: readonly ItemRow[]
   /** That page, from 0, and how many there are. */
   readonly page: number
   readonly pages: number
 }
 
-export interface FailedItemRow {
-  readonly id: string
-  readonly value: Excerpt
-  readonly error: string
-  readonly attempts: number
-  readonly failedAt: number | undefined
-}
-
-/** The first few of a queue's workers, and of its items in each state but `failed`. */
+/** The first few of a queue's workers, groups and schedules, and of its items in each state but `failed`. */
 export interface QueueContents {
   readonly workers: readonly WorkerRow[]
   /** Overdue items come first. */
   readonly active: readonly ItemRow[]
   readonly waiting: readonly ItemRow[]
+  /** Items in their backoff come first. */
   readonly delayed: readonly ItemRow[]
+  /** Those that have waited longest. */
+  readonly groups: readonly GroupRow[]
+  readonly schedules: readonly ItemRow[]
+}
+
+export interface GroupRow {
+  readonly name: string
+  readonly waiting: number
+  readonly waitingSince: number
+  readonly why: string
 }
 
 export interface WorkerRow {
@@ -274,17 +278,24 @@ export interface WorkerRow {
   readonly concurrency: number
 }
 
+/** An item, or a queue's schedule. */
 export interface ItemRow {
-  /** Undefined if it was put without one. */
+  /** Undefined if it was put without one, until an attempt fails. */
   readonly id: string | undefined
   readonly value: Excerpt
-  readonly attempts: number
+  readonly group: string | undefined
+  readonly priority: number
+  readonly attempts?: number
+  readonly error?: string | undefined
+  /** A schedule's rule, for display. */
+  readonly rule?: string
   readonly dueAt: number | undefined
+  readonly failedAt?: number | undefined
   /** The name of the peer that holds an active item. */
-  readonly holder: string | undefined
-  readonly startedAt: number | undefined
-  readonly timeoutMs: number | undefined
-  readonly isOverdue: boolean
+  readonly holder?: string | undefined
+  readonly startedAt?: number | undefined
+  readonly timeoutMs?: number | undefined
+  readonly isOverdue?: boolean
 }
 
 export interface ScheduleRow extends JobRow {

@@ -9,6 +9,7 @@ export {
   oldQueuePaths,
   oldQueuesIn,
   type QueueItemStatus,
+  queueSchedules,
   retryFailedItems,
   whenNative,
 } from '@quorate/recipes/internal'
@@ -18,7 +19,14 @@ export { type MemberRole, type Roles, roleOf } from './cluster/roles.ts'
 export { storeSizeOf } from './cluster/store.ts'
 export { criticalZones, dependsOnZone, ZoneNames } from './cluster/zones.ts'
 export { idleAfterMs } from './jobs/idle-queues.ts'
-export { firstActive, itemsOf, type QueueFacts, queueFacts } from './jobs/queues.ts'
+export {
+  firstActive,
+  firstDelayed,
+  itemsOf,
+  type QueueFacts,
+  queueFacts,
+  waitingGroups,
+} from './jobs/queues.ts'
 export { ranges } from './jobs/ranges.ts'
 export { isTimed, noteOf, startOf } from './jobs/runs.ts'
 export { type ScheduleFacts, scheduleFacts } from './jobs/schedules.ts'

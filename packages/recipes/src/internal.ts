@@ -13,14 +13,14 @@ export {
 } from './locks/rules.ts'
 export { joinTwins, keysOfContender } from './locks/twins.ts'
 export { shortPath } from './names/recipe-keys.ts'
-export { describeSchedule } from './queue/schedules/timing.ts'
 export {
-  type QueueGroupStatus,
+  type QueueStatus,
   type QueueItemStatus,
-  type QueueWorkerStatus,
+  queueBackoffs,
   queueGroups,
   queueHead,
   queueItems,
+  queueSchedules,
   queueStatus,
 } from './queue/status.ts'
 export { whenNative } from './queue/upgrade/gate.ts'

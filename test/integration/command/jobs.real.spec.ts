@@ -6,7 +6,13 @@ import { until } from '@quorate/test-support/until'
 import type { Member, Peer } from 'quorate'
 import { serveDashboard } from 'quorate/dashboard'
 import { view } from '../dashboard/client.ts'
-import { failItems, failOnce, hangItem, shareShards } from '../dashboard/jobs-fixture.ts'
+import {
+  blockGroup,
+  failItems,
+  failOnce,
+  hangItem,
+  shareShards,
+} from '../dashboard/jobs-fixture.ts'
 import { ofLoad } from '../doctor/doctor.ts'
 import { run } from './run.ts'
 
@@ -121,6 +127,26 @@ describe('The commands for jobs', function () {
     assert.deepEqual([peers.length, events.length], [1, 1])
   })
 
+  it('show a backoff, the group that it holds up and the schedules, and clear the items', async () => {
+    await using _ = await blockGroup(peer, 'hooks', 'acme\x1b[2J', 'answered 503')
+    const [{ stdout }, shown] = await Promise.all([
+      run(peer, 'queues', 'hooks', '--limit', '1'),
+      json('queues', 'hooks'),
+    ])
+    assert.match(stdout, /^hooks +1 +2 +0 +0 +1 schedule$/m)
+    assert.match(stdout, /^acme\\u001b\[2J +1 +\d+s +an earlier item waits for its next attempt$/m)
+    assert.match(stdout, /^first +acme\S+ +7 +1 +one +\d{4}-\S+ +.*answered 503\nand 1 more/m)
+    assert.match(stdout, /^nightly +acme\S+ +0 +sync +2100-01-01T00:00:00Z /m)
+    const [{ id, priority, dueAt }] = shown.delayedItems
+    assert.deepEqual([id, priority, shown.groups[0].reason], ['first', 7, 'backoff'])
+    assert(Date.parse(dueAt) > Date.now() + 1_800_000)
+    assert.deepEqual([shown.schedules, shown.nextSchedules[0].id], [1, 'nightly'])
+
+    assert.deepEqual(await json('queues', 'hooks', '--clear'), { name: 'hooks', isCleared: true })
+    assert.deepEqual(await queue(peer, 'hooks').list(), [])
+    assert.equal((await queue(peer, 'hooks').listSchedules()).length, 1)
+  })
+
   it('say whether a schedule ran, and run it now', async () => {
     await failOnce(peer, 'report', 'CRM answered 500')
     const fail = () => Promise.reject(new Error('no database'))
@@ -153,7 +179,7 @@ describe('The commands for jobs', function () {
     assert.equal((await run(peer, 'schedules', '--run-now')).code, 2)
     assert.equal((await run(peer, 'queues', '--retry-all')).code, 2)
     assert.equal((await run(peer, 'queues', 'typo', '--pause')).code, 4)
-    for (const flag of ['--resume', '--retry-all', '--stale'])
+    for (const flag of ['--resume', '--retry-all', '--clear', '--stale'])
       assert.equal((await run(peer, 'queues', 'mail', '--pause', flag)).code, 2)
   })
 })

@@ -71,3 +71,20 @@ export async function hangItem(peer: Peer, name: string, id: string): Promise<As
     },
   }
 }
+
+/**
+ * Leaves the item `first` of `group` in a backoff of an hour, with an item behind it. Another delayed
+ * item is due sooner, and the schedule `nightly` is not due during a test.
+ */
+export async function blockGroup(peer: Peer, name: string, group: string, error: string) {
+  const items = queue(peer, name).text
+  await items.put('one', { id: 'first', group, priority: 7 })
+  await items.put('two', { group })
+  await items.put('soon', { delayMs: 600_000 })
+  await items.setSchedule('nightly', 'sync', { schedule: new Date('2100-01-01'), group })
+  const worker = items.process(() => Promise.reject(new Error(error)), {
+    backoffMs: () => 3_600_000,
+  })
+  await until('it is in its backoff', async () => (await items.counts()).delayed === 2)
+  return worker
+}

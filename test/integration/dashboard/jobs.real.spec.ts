@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import { leaderElection, queue, scheduleStatus } from '@quorate/recipes'
+import { queue, scheduleStatus } from '@quorate/recipes'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 import { type DashboardServer, serveDashboard } from 'quorate/dashboard'
 import { createTestCluster, type TestCluster } from 'quorate/testing'
 import { act, token, view } from './client.ts'
-import { failItems, failOnce, shareShards } from './jobs-fixture.ts'
+import { blockGroup, failItems, failOnce, shareShards } from './jobs-fixture.ts'
 
 const logger = { debug() {}, info() {}, warn() {}, error() {} }
 
@@ -97,12 +97,24 @@ describe('Dashboard: queues, schedules and shards', function () {
     assert.deepEqual(names(await read({ view: 'schedules' })), [])
   })
 
-  it("leaves a schedule's election off the locks page, unless the filter asks for it", async () => {
-    await failOnce(worker, 'report', 'broken')
-    await leaderElection(worker, 'mine').campaign()
-    assert.deepEqual(names(await read({ view: 'locks' })), ['mine'])
-    const asked = await read({ view: 'locks', filter: 'schedules/' })
-    assert.deepEqual(names(asked), ['schedules/report'])
+  it('shows a backoff, the group that it holds up and the schedules, until the queue changes', async () => {
+    await blockGroup(worker, 'hooks', 'acme', 'answered 503')
+    const contents = () => read({ view: 'queue-items', name: 'hooks' })
+    const { delayed, groups, schedules } = await contents()
+    const [{ id, group, priority, error, dueAt }] = delayed
+    assert.deepEqual([delayed.length, id, group, priority], [2, 'first', 'acme', 7])
+    assert.match(error, /answered 503/)
+    assert(dueAt > Date.now() + 1_800_000)
+    assert.deepEqual([groups[0].name, groups[0].waiting, groups[0].reason], ['acme', 1, 'backoff'])
+    assert.deepEqual([schedules[0].id, schedules[0].dueAt], ['nightly', Date.UTC(2100, 0)])
+    await queue(other, 'hooks').clear()
+    assert.deepEqual((await contents()).groups, [])
+  })
+
+  it('points at a queue whose schedule is late, because it has no worker', async () => {
+    await queue(worker, 'syncs').text.setSchedule('acme', '', { schedule: '@hourly' })
+    await cluster.advance(3_700_000)
+    assert.equal((await read({ view: 'jobs' })).problems[0].problem.text, '1 late schedule')
   })
 
   it('names the owners of shards', async () => {

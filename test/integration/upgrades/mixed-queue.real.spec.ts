@@ -8,6 +8,8 @@ import * as current from '@quorate/recipes'
 import { createPeer, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { secret, useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
+import { Registry } from 'prom-client'
+import { prometheusMetrics } from 'quorate/metrics'
 import { start } from '../command/run.ts'
 
 const unsupported = { code: 'ERR_QUORATE_FEATURE_UNSUPPORTED' }
@@ -137,7 +139,15 @@ describe('a queue with peers of 0.10.0', function () {
       const env = { QUORATE_CLUSTER: peer.inspect().cluster.name, QUORATE_SEEDS: peer.address }
       const { code, stdout } = await start({ ...env, QUORATE_SECRET: secret }, ['doctor']).done
       assert.notEqual(code, 0)
-      assert.match(stdout, /unserved/)
+      assert.match(
+        stdout,
+        /^versions: upgraded workers wait.*unserved.*\n +Fix: upgrade old-1 now/m,
+      )
+      const registry = new Registry()
+      using _metrics = prometheusMetrics(peer, { registry })
+      const lacksWorker = /^quorate_queue_lacks_worker\{.*"unserved".* 1$/m
+      await until('the gauge is set', async () => lacksWorker.test(await registry.metrics()))
+      assert.match(await registry.metrics(), /^quorate_queue_items\{.*"unserved".*"waiting".* 1$/m)
       assert.deepEqual(await listed(theirs), ['waiting undefined a'])
     })
   })

@@ -1,14 +1,6 @@
 /** `queues`: the counts of all queues, the workers and items of one, and the flags that change it. */
 
-import {
-  firstActive,
-  itemsOf,
-  type QueueFacts,
-  type QueueItemStatus,
-  type ReplicaView,
-  recipeScope,
-  retryFailedItems,
-} from '@quorate/inspect'
+import { type QueueFacts, type ReplicaView, recipeScope, retryFailedItems } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { queue, queueNames } from '@quorate/recipes'
 import { type Command, InvalidArgumentError, Option } from 'commander'
@@ -17,10 +9,11 @@ import { type Keys, type StaleFlag, showKeys, staleOption } from '../connection/
 import type { CommandContext } from '../context.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import { examples } from '../help.ts'
+import { activeJson, contentsOf } from '../queue-contents.ts'
 import { isFailing, warningLines, warningsOf, watchQueues } from '../stuck-queues.ts'
 import type { CommandLine } from '../terminal/command-line.ts'
 import { failingFirst, table } from '../terminal/table.ts'
-import { counted, encodeValue, shortened, shownDuration, shownValue } from '../terminal/text.ts'
+import { counted } from '../terminal/text.ts'
 
 interface Flags extends StaleFlag {
   readonly limit: number
@@ -29,17 +22,18 @@ interface Flags extends StaleFlag {
   readonly remove?: string
   readonly pause?: boolean
   readonly resume?: boolean
+  readonly clear?: boolean
 }
 
-const changes = ['retry', 'retryAll', 'remove', 'pause', 'resume'] as const
+const changes = ['retry', 'retryAll', 'remove', 'pause', 'resume', 'clear'] as const
 const othersThan = (own?: string) => changes.filter((one) => one !== own)
 
 export function addQueuesCommand(program: Command, context: CommandContext): void {
   program
     .command('queues')
-    .description('list the queues; with a name, show it, pause it, or retry its failed items')
-    .argument('[name]', 'only this queue, with its workers and its active and failed items')
-    .option('--limit <count>', 'show this many active and newest failed items', parseLimit, 20)
+    .description('list the queues; with a name, show, pause or clear it, or retry its failed items')
+    .argument('[name]', 'only this queue, with its workers, items, groups and schedules')
+    .option('--limit <count>', 'show this many rows of each table', parseLimit, 20)
     .addOption(new Option('--retry <id>', 'put a failed item back').conflicts('retryAll'))
     .addOption(new Option('--retry-all', 'put every failed item back').conflicts('remove'))
     .addOption(
@@ -47,6 +41,9 @@ export function addQueuesCommand(program: Command, context: CommandContext): voi
     )
     .addOption(new Option('--pause', 'start no more items').conflicts(othersThan('pause')))
     .addOption(new Option('--resume', 'start items again').conflicts(othersThan('resume')))
+    .addOption(
+      new Option('--clear', 'delete all items, also running ones').conflicts(othersThan('clear')),
+    )
     .addOption(staleOption().conflicts(othersThan()))
     .addHelpText(
       'after',
@@ -75,6 +72,10 @@ async function run(context: CommandContext, name: string | undefined, flags: Fla
   requireQueue(peer, name)
   if (retry !== undefined) return await change(context, peer, { name, id: retry, verb: 'retry' })
   if (remove !== undefined) return await change(context, peer, { name, id: remove, verb: 'remove' })
+  if (flags.clear) {
+    await context.ask(peer, (options) => queue(peer, name).clear(options))
+    return await context.output.result({ name, isCleared: true }, () => [`Cleared ${name}`])
+  }
   if (!pause && !resume) return await retryFailed(context, peer, name)
   await context.ask(peer, (options) => queue(peer, name)[pause ? 'pause' : 'resume'](options))
   await context.output.result({ name, isPaused: !resume }, () => [
@@ -90,26 +91,21 @@ function requireQueue(peer: Peer | ReplicaView, name: string): void {
 function countsTable(queues: readonly QueueFacts[]): string[] {
   return table([
     ['NAME', 'WAITING', 'DELAYED', 'ACTIVE', 'FAILED'],
-    ...queues.map(({ name, waiting, delayed, active, failed, isPaused }) =>
-      [name, waiting, delayed, active, failed].concat(isPaused ? ['paused'] : []),
-    ),
+    ...queues.map(({ name, waiting, delayed, active, failed, isPaused, schedules }) => [
+      ...[name, waiting, delayed, active, failed],
+      ...(isPaused ? ['paused'] : []),
+      ...(schedules > 0 ? [counted(schedules, 'schedule')] : []),
+    ]),
   ])
 }
 
-/** The JSON of a queue has `isPaused`, `lacksWorker` and `overdue` only while they apply. */
+/** The JSON of a queue has the fields after its counts only while they apply. */
 function summaryOf(facts: QueueFacts) {
-  const { name, waiting, delayed, active, failed, isPaused, lacksWorker, overdue } = facts
-  const hung = overdue.map(activeJson)
-  const faults = { ...(lacksWorker && { lacksWorker }), ...(hung.length > 0 && { overdue: hung }) }
-  return { name, waiting, delayed, active, failed, ...(isPaused && { isPaused }), ...faults }
-}
-
-function activeJson({ id, holder, startedAt, timeoutMs }: QueueItemStatus) {
-  return { id: id ?? null, holder: holder ?? null, startedAt: timeOf(startedAt), timeoutMs }
-}
-
-function timeOf(ms: number | undefined): string | null {
-  return new Date(ms ?? Number.NaN).toJSON()
+  const { name, waiting, delayed, active, failed, isPaused, lacksWorker, schedules } = facts
+  const overdue = facts.overdue.length > 0 && facts.overdue.map(activeJson)
+  const others = { isPaused, lacksWorker, overdue, schedules, lateSchedules: facts.lateSchedules }
+  const applying = Object.entries(others).filter(([, value]) => value)
+  return { name, waiting, delayed, active, failed, ...Object.fromEntries(applying) }
 }
 
 function faultLines(view: ReplicaView, queues: readonly QueueFacts[], line: CommandLine): string[] {
@@ -135,53 +131,11 @@ async function show(
   requireQueue(view, name)
   const [facts] = await watchQueues(view, [name], signal, refresh)
   if (facts === undefined) throw new Failure(exitCodes.usage, `${name} is too long for a queue`)
-  const items = itemsOf(view, name, { state: 'failed', limit })
-  const failedItems = items.map(({ id, error, attempts, failedAt, value }) => ({
-    id,
-    error,
-    attempts,
-    failedAt: timeOf(failedAt),
-    ...encodeValue(value),
-  }))
-  const workers = facts.workers.map(({ id, name, concurrency }) => ({ id, name, concurrency }))
-  const workerRows = workers.map((one) => [one.name, one.concurrency])
-  const active = firstActive(view, facts, limit)
-  const activeItems = active.map(activeJson)
-  const more = (n: number) => (n > 0 ? [`and ${n} more; raise --limit to see them`] : [])
-  await output.result(marked({ ...summaryOf(facts), workers, activeItems, failedItems }), () => [
+  const { json, lines } = contentsOf(view, facts, limit)
+  await output.result(marked({ ...summaryOf(facts), ...json }), () => [
     ...countsTable([facts]),
-    ...(workers.length > 0 ? ['', ...table([['WORKER', 'CONCURRENCY'], ...workerRows])] : []),
-    ...(active.length > 0 ? ['', ...activeTable(view, active)] : []),
-    ...more(facts.active - active.length),
-    ...(items.length > 0 ? ['', ...failuresTable(items)] : []),
-    ...more(facts.failed - items.length),
+    ...lines,
     ...faultLines(view, [facts], commandLine),
-  ])
-}
-
-function activeTable(view: ReplicaView, items: readonly QueueItemStatus[]): string[] {
-  return table([
-    ['ACTIVE ITEM', 'ATTEMPT', 'VALUE', 'HOLDER', 'FOR'],
-    ...items.map(({ id, attempts, value, holder, startedAt }) => [
-      id,
-      attempts,
-      shortened(shownValue(value), 40),
-      holder && `${holder.name}${view.isDead(holder.id) ? ' (dead)' : ''}`,
-      startedAt && shownDuration(view.jobs.time.dateNow() - startedAt),
-    ]),
-  ])
-}
-
-function failuresTable(items: readonly QueueItemStatus[]): string[] {
-  return table([
-    ['FAILED ITEM', 'ATTEMPTS', 'VALUE', 'FAILED AT', 'ERROR'],
-    ...items.map((one) => [
-      one.id,
-      one.attempts,
-      shortened(shownValue(one.value), 40),
-      timeOf(one.failedAt)?.replace(/\.\d+/, ''),
-      one.error,
-    ]),
   ])
 }
 

@@ -26,7 +26,12 @@ export async function failureWarnings(
     })),
   )
   const ofSchedules = await readEach(scheduleNames(view), signal, (name) => {
-    const { lastRun: run, peers, retry } = scheduleFacts(view, name)
+    const { lastRun: run, peers, retry, running, timedOutAt } = scheduleFacts(view, name)
+    if (timedOutAt !== undefined) {
+      const warning = `a run of the schedule ${name} timed out ${shownDuration(nowMs - timedOutAt)} ago on ${running?.peer}, and no other run starts until its function ends`
+      const remedy = "restart that process, and pass the run's signal to everything that it awaits"
+      return { atMs: nowMs, schedule: name, warning, remedy }
+    }
     if (run === undefined || run.outcome === 'succeeded') return []
     const atMs = startOf(run).getTime() + run.durationMs
     const warning = `the last run of the schedule ${name} ${run.outcome === 'failed' ? 'failed' : 'was interrupted'}; that was ${told(atMs, run.error)}`

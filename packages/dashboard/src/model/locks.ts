@@ -9,7 +9,7 @@ import {
   type ReplicaView,
   shownKind,
 } from '@quorate/inspect'
-import { type QueueEntry, recipeKeys, scheduleNames } from '@quorate/recipes'
+import { type QueueEntry, recipeKeys } from '@quorate/recipes'
 import type { Contender, Listing, Resource } from '../protocol.ts'
 import { ownerAt } from './keys.ts'
 import { eachGroup, entryOf } from './recipe-keys.ts'
@@ -31,13 +31,9 @@ export function isContenderPath(path: string): boolean {
 export async function listLocks(reading: Reading, filter: string): Promise<Listing<Resource>> {
   const { peer } = reading
   const rows: Resource[] = []
-  // A schedule has its own page, so its election shows only if the filter asks for it.
-  const schedules = filter.startsWith('schedules/') ? [] : scheduleNames(peer)
-  const hidden = new Set(schedules.map((name) => `schedules/${name}`))
   for (const folder of Object.keys(kinds) as LockKind[]) {
     const groups = eachGroup(reading, { folder, modes: modesOf(folder), filter })
     for await (const { name, path, entries, count } of groups) {
-      if (folder === 'elections' && hidden.has(name)) continue
       await reading.pace()
       const queue = lockQueue(peer, folder, entries).map((entry) => contenderOf(peer, entry))
       if (queue.length === 0) continue

@@ -42,7 +42,8 @@ export interface StaleOptions {
 
 /** Pass `stale` while there is no quorum, or else a linearizable `copy` if the peer has no log. */
 export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): ReplicaView {
-  const { id, name, jobs, members, quorum } = peer
+  const { id, name, members, quorum } = peer
+  const jobs = copy === undefined ? peer.jobs : jobsOf(peer, copy)
   const access = internalsOf(peer)?.replica
   const replica = () => copy ?? access?.own()
   // A leader ends the sessions of the dead, so with a quorum an unknown owner has only just joined.
@@ -101,6 +102,12 @@ const readOnly = {
   sync: async () => {},
   session: { id: '', isHeld: false, status: 'none', signal: AbortSignal.abort() },
 } as const
+
+/** The recipes read queues through `jobs`, whose getters a spread would lose. */
+function jobsOf({ jobs }: Peer, { queues }: Replica): Peer['jobs'] {
+  const port = { get: (path: string) => queues.get(path), all: () => queues, submit: refuse }
+  return new Proxy(jobs, { get: (_, key) => (key === 'queues' ? port : Reflect.get(jobs, key)) })
+}
 
 function localOf(copy: Replica): LocalState {
   const { tree, limits } = copy

@@ -50,8 +50,8 @@ export async function newestState(
   for (const { id, name } of newer.slice(0, maxAsked)) {
     const copy = await internalsOf(peer)?.replica.copyOf(id, signal, onProgress, { scope })
     if (copy === undefined) continue
-    const { revision, size: keys, bytes } = copy.tree
-    const store = { keys, bytes, maxBytes: copy.limits.storeBytes }
+    const { revision, size: keys } = copy.tree
+    const store = { keys, bytes: copy.bytes, maxBytes: copy.limits.storeBytes }
     return { source: { id, name, revision }, copy, store }
   }
   return known

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Peer } from '@quorate/peer'
+import { internalsOf } from '@quorate/peer/internal'
 import { queue } from '@quorate/recipes'
 import { createTestCluster, type TestCluster } from '@quorate/testing'
 import { firstActive, idleAfterMs, itemsOf, queueFacts, viewOf } from '../../src/index.ts'
@@ -29,6 +30,15 @@ describe('the faults of a queue that the tools show', function () {
     assert.deepEqual([facts().lacksWorker, facts().isUndecided], [false, true])
     await jobs().put('d')
     assert.equal(await lacksWorkerAfter(idleAfterMs), true)
+  })
+
+  it('come from the copy that a view shows, and span its refreshes', async () => {
+    await using other = await createTestCluster({ size: 1, logger })
+    const copy = internalsOf(peer).replica.own().replica
+    const look = () => queueFacts(viewOf(other.peers[0], undefined, copy), 'jobs')
+    assert.deepEqual([look().waiting, look().lacksWorker], [3, false])
+    await other.advance(idleAfterMs)
+    assert.equal(look().lacksWorker, true)
   })
 
   it('include a worker that has stopped', async () => {

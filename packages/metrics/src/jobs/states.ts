@@ -56,8 +56,10 @@ export async function readJobStates(peer: Peer): Promise<JobStates> {
 }
 
 function queueState(view: ReplicaView, name: string) {
-  const { workers, overdue, isUndecided: _, ...facts } = queueFacts(view, name)
-  return { ...facts, name: labelOf(name), workers: workers.length, overdue: overdue.length }
+  const facts = queueFacts(view, name)
+  const { waiting, delayed, active, failed, isPaused, lacksWorker, workers, overdue } = facts
+  const counts = { waiting, delayed, active, failed, workers: workers.length }
+  return { name: labelOf(name), ...counts, overdue: overdue.length, isPaused, lacksWorker }
 }
 
 function scheduleState(view: ReplicaView, name: string) {

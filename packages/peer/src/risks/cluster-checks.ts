@@ -2,7 +2,7 @@
 import { decodeTags } from '@quorate/cluster'
 import { majority, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { Tree } from '@quorate/replicated-state'
+import type { Replica } from '@quorate/replicated-state'
 import type { Answer } from './survey.ts'
 import { type Finding, lastingMs } from './table.ts'
 
@@ -65,10 +65,12 @@ export function checkMixedStorage(members: readonly Member[]): Finding[] {
   return durable.length > 0 ? [{ name: 'mixed-storage', fact }] : []
 }
 
-/** For a cluster in memory. A queue has keys while it has an item or a worker. */
-export function checkQueues(tree: Pick<Tree, 'children'>): Finding[] {
+/** For a cluster in memory. A queue that is not converted yet is made of keys. */
+export function checkQueues({ queues, tree }: Replica): Finding[] {
   const hasKeys = (folder: string) => tree.children(folder, { limit: 1 }).length > 0
-  const isUsed = ['/recipes/queues', '/recipes/escaped/queues'].some(hasKeys)
+  const isUsed =
+    [...queues].some((one) => !one.isOfScheduler && (one.hasData || one.consumers.size > 0)) ||
+    ['/recipes/queues', '/recipes/escaped/queues'].some(hasKeys)
   return isUsed ? [{ name: 'queue-in-memory', fact: 'a queue is used without storage' }] : []
 }
 

@@ -146,14 +146,14 @@ export class RiskWatch {
     const members = isLeader() ? this.#members() : []
     const dueBy = this.#states.needsProof(now) ? Number.POSITIVE_INFINITY : now
     const answers = await this.#survey.refresh(members, dueBy, cluster.settings.timing.driftBound)
-    const { configuration, tree } = cluster.state
+    const { configuration, replica } = cluster.state
     if (!isLeader() || configuration === undefined) return []
     return [
       ...checks.checkSpeeds(answers, name),
       ...checks.checkOffsets(answers),
       ...checks.checkList(answers),
       ...(isBeyondLoopback(address) ? checks.checkVoters(configuration.voters, answers) : []),
-      ...(isDurable ? [] : checks.checkQueues(tree)),
+      ...(isDurable ? [] : checks.checkQueues(replica)),
     ]
   }
 

@@ -1,5 +1,11 @@
 /** Read-only views of queues for tools. They read the local replica, and work on any peer. */
-import { type Group, type Item, type Queue, requireFields } from '@quorate/peer/stateless'
+import {
+  type Group,
+  type Item,
+  type Queue,
+  requireFields,
+  type Schedule,
+} from '@quorate/peer/stateless'
 import { checkPeer, type RecipePeer, requireWhole } from '../arguments.ts'
 import { recipePath } from '../names/recipe-keys.ts'
 import { dueClockOf } from '../peer/due-clock.ts'
@@ -14,6 +20,7 @@ import {
   type QueueCounts,
   type QueueItem,
 } from './listing.ts'
+import { describeSchedule } from './schedules/timing.ts'
 import type { OldItem } from './upgrade/old-keys.ts'
 import { type OldQueue, oldQueueOf } from './upgrade/old-queue.ts'
 
@@ -49,6 +56,9 @@ export interface QueueStatus extends QueueCounts {
   readonly overdue: QueueItemStatus[]
   /** Whether it has the format of an earlier release. Only workers of that release count then. */
   readonly isUpgrading: boolean
+  readonly schedules: number
+  /** How many schedules were due over a minute ago. Only a consumer adds their items. */
+  readonly lateSchedules: number
 }
 
 /** A group with waiting items. */
@@ -65,6 +75,9 @@ export interface QueueGroupStatus extends QueueCounts {
 
 /** Allows for a handler's cleanup, and for a difference between two clocks. */
 const overdueAfterMs = 3_000
+
+/** Shorter delays are normal during a deploy. */
+const lateAfterMs = 60_000
 
 /** Returns the counts and workers of the queue with this name, and what keeps it from moving. */
 export function queueStatus(peer: RecipePeer, name: string): QueueStatus {
@@ -83,7 +96,10 @@ export function queueStatus(peer: RecipePeer, name: string): QueueStatus {
   const isServed =
     consumers.length + workers.length + counts.active + (old?.sizeOf('workers') ?? 0) > 0
   const lacksWorker = counts.waiting > 0 && !isServed && !isPaused
-  return { ...counts, workers, isPaused, lacksWorker, overdue, isUpgrading: old !== undefined }
+  const late = queue?.upcoming.countWhile(({ next = nowMs }) => next < nowMs - lateAfterMs) ?? 0
+  const schedules = { schedules: queue?.schedules.size ?? 0, lateSchedules: isPaused ? 0 : late }
+  const isUpgrading = old !== undefined
+  return { ...counts, ...schedules, workers, isPaused, lacksWorker, overdue, isUpgrading }
 }
 
 /** Lists items as the queue's `list` does, with their times and holders. It skips `offset` items. */
@@ -97,6 +113,22 @@ export function queueItems(
   checkFilter(filter)
   requireWhole('offset', filter.offset ?? 0, 0, Number.MAX_SAFE_INTEGER)
   return listItems(queue, filter, nowMs, old).map((item) => statusOf(queue, item, nowMs))
+}
+
+/** Returns up to `limit` of the delayed items whose last attempt failed, in the order of their next. */
+export function queueBackoffs(peer: RecipePeer, name: string, limit: number): QueueItemStatus[] {
+  const { queue, nowMs } = read(peer, name)
+  const tried = queue?.delayed.from(0).filter((one) => one.error !== undefined && one.time > nowMs)
+  return Array.from(tried?.take(limit) ?? [], (item) => statusOf(queue, item, nowMs))
+}
+
+/** Returns up to `limit` of the schedules, in the order of their next occurrence. `rule` is for display. */
+export function queueSchedules(peer: RecipePeer, name: string, limit: number): Schedule[] {
+  const { upcoming, schedules } = read(peer, name).queue ?? {}
+  const ended = schedules?.values().filter(({ next }) => next === undefined)
+  return [...(upcoming?.from(0).take(limit) ?? []), ...(ended?.take(limit) ?? [])]
+    .slice(0, limit)
+    .map((one) => ({ ...one, rule: describeSchedule(one.rule) }))
 }
 
 /**

@@ -2,12 +2,15 @@
 
 import {
   firstActive,
+  firstDelayed,
   itemsOf,
   type QueueFacts,
   type QueueItemStatus,
   queueFacts,
+  queueSchedules,
   type Reading,
   type ReplicaView,
+  waitingGroups,
 } from '@quorate/inspect'
 import { queueNames } from '@quorate/recipes'
 import type {
@@ -35,18 +38,20 @@ export function listQueues(reading: Reading, filter: string): Promise<Listing<Qu
 
 export function queueRow(peer: ReplicaView, name: string): QueueRow {
   const facts = queueFacts(peer, name)
-  const { waiting, delayed, active, failed, isPaused, lacksWorker } = facts
-  const counts = { waiting, delayed, active, failed, workers: facts.workers.length }
+  const { waiting, delayed, active, failed, isPaused, lacksWorker, schedules } = facts
+  const counts = { waiting, delayed, active, failed, schedules, workers: facts.workers.length }
   const faults = { ...(isPaused && { isPaused }), lacksWorker, overdue: facts.overdue.length }
   return { name, problem: problemOf(facts), ...counts, ...faults }
 }
 
-function problemOf({ failed, isPaused, lacksWorker, overdue }: QueueFacts): Problem | undefined {
+function problemOf(facts: QueueFacts): Problem | undefined {
+  const { failed, isPaused, lacksWorker, overdue, lateSchedules } = facts
   const counted = (count: number, noun: string) =>
     `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
   const texts = [
     ...(isPaused ? ['paused'] : []),
     ...(lacksWorker ? ['no worker'] : []),
+    ...(lateSchedules > 0 ? [counted(lateSchedules, 'late schedule')] : []),
     ...(overdue.length > 0 ? [counted(overdue.length, 'hung handler')] : []),
     ...(failed > 0 ? [counted(failed, 'failed item')] : []),
   ]
@@ -60,34 +65,32 @@ export function queueDetails({ peer }: Reading, name: string, wanted: number): Q
   const row = queueRow(peer, name)
   const pages = Math.ceil(row.failed / failedPerPage)
   const page = Math.max(0, Math.min(Math.trunc(wanted) || 0, pages - 1))
-  const limit = (page + 1) * failedPerPage
-  const items = itemsOf(peer, name, { state: 'failed', limit }).slice(page * failedPerPage)
-  const failedItems = items.map(({ id = '', value, error = '', attempts, failedAt }) => ({
-    id,
-    value: excerptOf(value, maxValueBytes),
-    error: cut(error, maxErrorLength),
-    attempts,
-    failedAt,
-  }))
-  return { ...row, failedItems, page, pages }
+  const filter = { state: 'failed', limit: failedPerPage, offset: page * failedPerPage } as const
+  return { ...row, failedItems: itemsOf(peer, name, filter).map(itemRow), page, pages }
 }
 
 export function queueContents({ peer }: Reading, name: string): QueueContents {
   const facts = queueFacts(peer, name)
-  const first = (state: 'waiting' | 'delayed') =>
-    itemsOf(peer, name, { state, limit: maxOtherItems })
   return {
     workers: facts.workers
       .slice(0, maxWorkers)
       .map(({ id, name, concurrency }) => ({ peer: name, isDead: peer.isDead(id), concurrency })),
     active: firstActive(peer, facts, maxOtherItems).map(itemRow),
-    waiting: first('waiting').map(itemRow),
-    delayed: first('delayed').map(itemRow),
+    waiting: itemsOf(peer, name, { state: 'waiting', limit: maxOtherItems }).map(itemRow),
+    delayed: firstDelayed(peer, name, maxOtherItems).map(itemRow),
+    groups: waitingGroups(peer, name, maxOtherItems),
+    schedules: queueSchedules(peer, name, maxOtherItems).map(({ next, revision, ...one }) => ({
+      ...one,
+      value: excerptOf(one.value, maxValueBytes),
+      dueAt: next,
+    })),
   }
 }
 
-function itemRow(item: QueueItemStatus): ItemRow {
-  const { id, attempts, dueAt, startedAt, timeoutMs, isOverdue } = item
-  const value = excerptOf(item.value, maxValueBytes)
-  return { id, value, attempts, dueAt, holder: item.holder?.name, startedAt, timeoutMs, isOverdue }
+function itemRow({ value, error, holder, state, ...item }: QueueItemStatus): ItemRow {
+  const texts = {
+    value: excerptOf(value, maxValueBytes),
+    error: error && cut(error, maxErrorLength),
+  }
+  return { ...item, ...texts, holder: holder?.name }
 }

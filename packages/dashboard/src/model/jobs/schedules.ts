@@ -70,6 +70,7 @@ function runRow(run: ScheduleRun): RunRow {
 function problemOf(facts: ScheduleFacts, now: number): Problem | undefined {
   const { lastRun, history, next, running, retry, isUnattended } = facts
   const warning = (text: string): Problem => ({ tone: 'warning', text })
+  if (facts.timedOutAt !== undefined) return { tone: 'bad', text: 'a run hangs past its timeout' }
   if (retry !== undefined && !isUnattended) return warning(`waits for attempt ${retry.attempt}`)
   if (lastRun?.outcome === 'failed') return { tone: 'bad', text: 'last run failed' }
   if (lastRun?.outcome === 'interrupted') return warning('last run was interrupted')

@@ -1,10 +1,10 @@
-/** One queue, with its workers and its items of every state. */
+/** One queue, with its workers, groups and schedules, and its items of every state. */
 import { html } from 'htm/preact'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import type {
-  FailedItemRow,
   Fresh,
+  GroupRow,
   ItemRow,
   QueueContents,
   QueueDetails,
@@ -81,33 +81,15 @@ function Failures({ queue, now, onPage }: Shown & { onPage: (page: number) => vo
   const retryAll = html`<${ActionButton} label="Retry all" result="The items are back in the queue."
     action=${{ type: 'retry-all', queue: name }} confirmation=${confirmation} />`
   const rows = failedItems.map(
-    (item) => html`<${FailedItem} key=${item.id} queue=${name} item=${item} now=${now} />`,
+    (item) =>
+      html`<${Item} key=${item.id} queue=${queue} state="failed" item=${item} now=${now} />`,
   )
   const pager = html`<${Pager} page=${page} hasMore=${page + 1 < pages} onTurn=${(step: number) => onPage(page + step)} />`
   return html`<${Section} title="Failed items" kind="items failures" rows=${rows} total=${failed}
     none="No failed items" action=${failed > 0 && retryAll} pager=${pager} />`
 }
 
-function FailedItem({ queue, item, now }: { queue: string; item: FailedItemRow; now: number }) {
-  const { id, value, error, attempts, failedAt } = item
-  return html`<li>
-    <div>
-      <p class="problem error"><bdi>${error}</bdi></p>
-      <code class="preview" title=${contentOf(value)}>${contentOf(value)}</code>
-      <p class="muted">
-        <bdi>${id}</bdi> · ${plural(attempts, 'attempt')}
-        ${isTime(failedAt) && html` · failed <time>${dateAndTime(failedAt)}</time> (${duration(now - failedAt)} ago)`}
-      </p>
-    </div>
-    <div class="buttons">
-      <${ActionButton} label="Retry" description="Retry ${id}" result="The item is back in the queue."
-        action=${{ type: 'retry-item', queue, id }} />
-      <${Remove} queue=${queue} id=${id} />
-    </div>
-  </li>`
-}
-
-/** A key that other code wrote can have a number that no date can hold. */
+/** A long delay can give a number that no date can hold. */
 function isTime(at: number | undefined): at is number {
   return at !== undefined && !Number.isNaN(new Date(at).getTime())
 }
@@ -132,8 +114,21 @@ function Contents({ queue, contents, now }: Shown & { contents: QueueContents })
     )
     return html`<${Section} key=${state} title=${titles[state]} rows=${rows} total=${queue[state]} none="No ${state} items" />`
   })
+  const groups = contents.groups.map((group) => html`<${Group} group=${group} now=${now} />`)
+  const schedules = contents.schedules.map(
+    (one) => html`<${Item} queue=${queue} item=${one} now=${now} />`,
+  )
   return html`<${Section} title="Workers" kind="workers" rows=${workers} total=${queue.workers} none=${noWorker} />
-    ${sections}`
+    ${groups.length > 0 && html`<${Section} title="Groups that have waited longest" rows=${groups} total=${0} />`}
+    ${sections}
+    ${schedules.length > 0 && html`<${Section} title="Schedules" rows=${schedules} total=${queue.schedules} />`}`
+}
+
+function Group({ group, now }: { group: GroupRow; now: number }) {
+  return html`<li><div>
+    <code class="preview">${group.name}</code>
+    <p class="muted">${plural(group.waiting, 'item')} · waits for ${duration(now - group.waitingSince)}, because ${group.why}</p>
+  </div></li>`
 }
 
 function Worker({ worker: { peer, isDead, concurrency } }: { worker: WorkerRow }) {
@@ -143,22 +138,33 @@ function Worker({ worker: { peer, isDead, concurrency } }: { worker: WorkerRow }
   </li>`
 }
 
-function Item({ queue, state, item, now }: Shown & { state: keyof typeof titles; item: ItemRow }) {
-  const { id, value, attempts, dueAt, holder, startedAt, timeoutMs, isOverdue } = item
+/** Without a `state`, it shows a schedule. */
+function Item({ queue, state, item, now }: Shown & { state?: string; item: ItemRow }) {
+  const { id, value, group, priority, attempts = 0, error, dueAt, failedAt, startedAt } = item
   const isActive = state === 'active'
+  const due = attempts > 0 ? 'next attempt' : 'due'
   const facts = [
     id === undefined ? 'No id' : html`<bdi>${id}</bdi>`,
+    group !== undefined && html`group <bdi>${group}</bdi>`,
+    priority !== 0 && `priority ${priority}`,
+    item.rule,
     attempts > 0 && (isActive ? `attempt ${count(attempts)}` : plural(attempts, 'attempt')),
-    holder !== undefined && html`on <bdi>${holder}</bdi>`,
+    item.holder !== undefined && html`on <bdi>${item.holder}</bdi>`,
     startedAt !== undefined && `started ${duration(now - startedAt)} ago`,
-    isTime(dueAt) && html`<time title=${dateAndTime(dueAt)}>due in ${duration(dueAt - now)}</time>`,
+    isTime(dueAt) &&
+      html`<time title=${dateAndTime(dueAt)}>${due} ${dueAt < now ? `${duration(now - dueAt)} ago` : `in ${duration(dueAt - now)}`}</time>`,
+    isTime(failedAt) &&
+      html`failed <time>${dateAndTime(failedAt)}</time> (${duration(now - failedAt)} ago)`,
   ].filter(Boolean)
+  const retry = html`<${ActionButton} label="Retry" description="Retry ${id}" result="The item is back in the queue."
+    action=${{ type: 'retry-item', queue: queue.name, id }} />`
   return html`<li>
     <div>
-      ${isOverdue && html`<p class="problem">The handler still runs, far past its timeout of ${runTime(timeoutMs ?? 0)}. Restart its process to free the item.</p>`}
+      ${item.isOverdue && html`<p class="problem">The handler still runs, far past its timeout of ${runTime(item.timeoutMs ?? 0)}. Restart its process to free the item.</p>`}
+      ${error !== undefined && html`<p class="problem error"><bdi>${error}</bdi></p>`}
       <code class="preview" title=${contentOf(value)}>${contentOf(value)}</code>
       <p class="muted">${facts.map((fact, index) => html`${index > 0 && ' · '}${fact}`)}</p>
     </div>
-    ${!isActive && id !== undefined && html`<div class="buttons"><${Remove} queue=${queue.name} id=${id} /></div>`}
+    ${state && !isActive && id !== undefined && html`<div class="buttons">${state === 'failed' && retry}<${Remove} queue=${queue.name} id=${id} /></div>`}
   </li>`
 }

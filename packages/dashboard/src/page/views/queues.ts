@@ -19,7 +19,7 @@ function QueueList() {
   const rows = live.data?.rows ?? []
   return html`<section class="card">
     <header><${Filter} label="Filter by name" value=${filter} onInput=${setFilter} /></header>
-    <${ListStatus} live=${live} filter=${filter} title="No queues" hint="A queue appears here when a peer puts an item in it." />
+    <${ListStatus} live=${live} filter=${filter} title="No queues" hint="A queue appears here when a peer puts an item in it, or sets a schedule." />
     ${
       rows.length > 0 &&
       html`<table class="jobs queues">
