@@ -14,8 +14,8 @@ export {
 export { joinTwins, keysOfContender } from './locks/twins.ts'
 export { shortPath } from './names/recipe-keys.ts'
 export {
-  type QueueStatus,
   type QueueItemStatus,
+  type QueueStatus,
   queueBackoffs,
   queueGroups,
   queueHead,

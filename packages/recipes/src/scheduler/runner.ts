@@ -29,6 +29,8 @@ export class ScheduleRunner {
   #grant: (EitherSignal & { readonly session: AbortSignal }) | undefined
   /** Set from the claim until the end is recorded, which may be in a later session. */
   #isRunning = false
+  /** The last run whose event was published before its end. */
+  #counted: StoredRun | undefined
 
   constructor(context: ScheduleContext, planner: { since: () => number; wake: () => void }) {
     this.#context = context
@@ -132,7 +134,13 @@ export class ScheduleRunner {
       ...options,
       now: clock.now,
       grant: { ...options.grant, signals: [this.#grant.signal] },
-      onOverdue: ({ cause }) => cause === 'timeout' && reporter.hangs(run.at),
+      onOverdue: ({ cause }) => {
+        if (cause !== 'timeout') return
+        reporter.hangs(run.at)
+        // The job may never end, so the metrics count its timeout now.
+        reporter.publish({ outcome: 'failed', durationMs: clock.now() - run.startedAt }, true)
+        this.#counted = run
+      },
     }
     const { ended } = startAttempt(own, (running) =>
       job({
@@ -192,7 +200,7 @@ export class ScheduleRunner {
     const isTimeout = end.cause === 'timeout'
     if (outcome !== 'succeeded')
       reporter.unsuccessful(entry, attempts, isTimeout ? { err: end.error } : end.thrown)
-    if (outcome !== 'interrupted') reporter.publish(entry, isTimeout)
+    if (outcome !== 'interrupted' && this.#counted !== run) reporter.publish(entry, isTimeout)
     const isSame = (one: HistoryEntry) =>
       one.item === run.item && one.at === run.at && one.attempt === run.attempt
     await this.#write(undefined, async (update) => {

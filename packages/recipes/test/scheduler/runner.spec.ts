@@ -179,12 +179,14 @@ describe("a schedule's runs", function () {
     assert.deepEqual([signals.length, signals[0]?.reason.code], [1, 'ERR_QUORATE_JOB_TIMEOUT'])
     assert(runDeadline(peers[2], 'job') < cluster.dateNow() - hourMs)
     assert.match(warnings.join(), /waits for the run .* goes on after its timeout/)
+    const timeouts = () => events.filter(({ isTimeout }) => isTimeout).length
+    assert.equal(timeouts(), 1)
     finish.resolve()
     await cluster.advance(10_000)
     const history = await job.history()
     assert.deepEqual(outcomes(history), ['succeeded', 'failed', 'skipped'])
     assert.match(history[1]?.error ?? '', /timed out after 60000 ms/)
-    assert.deepEqual([events[1]?.isTimeout, signals[1]?.aborted], [true, false])
+    assert.deepEqual([timeouts(), signals[1]?.aborted], [1, false])
     assert.equal(runDeadline(peers[2], 'job'), undefined)
   })
 
