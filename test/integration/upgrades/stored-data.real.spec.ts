@@ -156,7 +156,7 @@ function testContents(peerOf) {
 
   for (const [name, title, options, attempt] of [
     ['running', 'repeats a run that was cut off', { attempts: 2 }, 2],
-    ['requested', 'starts a run that was requested', {}, 1],
+    ['requested', 'starts a run that was requested', { attempts: 1 }, 1],
     ['retrying', 'goes on with the attempts of a failed run', { attempts: 3, backoffMs: 1 }, 2],
   ]) {
     it(title, async () => {
