@@ -27,7 +27,6 @@ const perCopy = {
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
   'packages/recipes/src/queue/labels.ts lastNonce': 'each copy counts from its own random start',
   'packages/recipes/src/rate-limiter/issuer.ts demands': 'each copy estimates its own calls',
-  'packages/recipes/src/queue/schedules/calls.ts changesOf': 'each copy orders its own calls',
   'packages/recipes/src/queue/schedules/cron.ts parsed': 'a cache',
   'packages/recipes/src/queue/schedules/cron.ts knownZones': 'a cache',
   'packages/recipes/src/rate-limiter/keys.ts mismatches': 'each copy warns once',

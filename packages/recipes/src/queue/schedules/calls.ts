@@ -5,6 +5,7 @@ import { checkOptions } from '../../arguments.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
 import { peerTables } from '../../peer/peer-cache.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
+import { untilSlice } from '../../waiting/time-slices.ts'
 import { portOf, type QueueAddress } from '../address.ts'
 import { checkGroup, checkId, checkPriority } from '../checks.ts'
 import { type Encoding, withValue } from '../encodings.ts'
@@ -69,9 +70,14 @@ export function scheduling<T>(
   const { peer, path } = address
   return {
     async setSchedule(id, value, options) {
-      const schedule = checkedSchedule(address, id, () => encode(value, path), options)
+      const content = checkedContent(address, id, () => encode(value, path), options)
+      const timing = { schedule: options.schedule, timeZone: options.timeZone }
+      const calledAt = dueClockOf(peer).stamp()
       const { signal } = options
       await inOrder(address, id, signal, async () => {
+        // Thousands of calls at once must not block the event loop with their cron texts.
+        await untilSlice(peer.jobs.time)
+        const schedule = withTiming(content, timing, calledAt)
         // Every replica may set all schedules at its start, which must cost no write.
         await peer.state.sync({ signal })
         if (isStored(address, schedule)) return
@@ -121,28 +127,34 @@ function inOrder<Result>(
   return result
 }
 
-function checkedSchedule(
+type Content = Pick<Schedule, 'id' | 'value' | 'group' | 'priority'>
+
+function checkedContent(
   address: QueueAddress,
   id: string,
   encode: () => Uint8Array,
   options: ScheduleOptions,
-): NewSchedule {
+): Content {
   checkId(id)
   const isGiven = typeof options === 'object' && options !== null
   requireRule('options', options, isGiven, "an object such as { schedule: '0 2 * * *' }")
   checkOptions(options, 'schedule', 'timeZone', 'group', 'priority')
   const { group, priority = 0 } = options
-  const parsed = ruleOf(options.schedule, options.timeZone)
-  const rule = encodeTiming(options, parsed)
-  const limit = `at most ${maxRuleLength} characters long`
-  requireRule('schedule', options.schedule, rule.length <= maxRuleLength, limit)
   checkGroup(group)
   checkPriority(priority)
-  const value = storable(address, encode())
-  const calledAt = dueClockOf(address.peer).stamp()
+  return { id, value: storable(address, encode()), group, priority }
+}
+
+/** @throws QuorateError ERR_QUORATE_OPTION */
+function withTiming(content: Content, timing: Timing, calledAt: () => number): NewSchedule {
+  const { id, value, group = '' } = content
+  const parsed = ruleOf(timing.schedule, timing.timeZone)
+  const rule = encodeTiming(timing, parsed)
+  const limit = `at most ${maxRuleLength} characters long`
+  requireRule('schedule', timing.schedule, rule.length <= maxRuleLength, limit)
   const nextMs = () => nextOfRule(parsed, calledAt() - ('once' in parsed ? dateGraceMs : 0))
-  const bytes = value.length + 3 * (id.length + rule.length + (group?.length ?? 0))
-  return { id, value, group, priority, rule, nextMs, bytes }
+  const bytes = value.length + 3 * (id.length + rule.length + group.length)
+  return { ...content, rule, nextMs, bytes }
 }
 
 function isStored({ peer, path }: QueueAddress, { id, rule, group, priority, value }: NewSchedule) {

@@ -4,9 +4,12 @@ import { Cron, type CronOptions } from 'croner'
 
 export type CronRule = { readonly cron: string; readonly timeZone: string }
 
-/** A parsed text takes 80 KB for croner's table of years, so only the latest ones are kept. */
+/**
+ * A parsed text takes 80 KB for croner's table of years, so only the latest ones are kept. A `Map` would
+ * not do: its outgrown tables keep deleted entries alive until a full garbage collection.
+ */
+const parsed: (CronRule & { readonly parser: Cron })[] = []
 const maxParsed = 16
-const parsed = new Map<string, Cron>()
 
 /** Checking a zone takes long, and holds memory outside the heap. There are about 600 names. */
 const maxKnownZones = 1_000
@@ -42,6 +45,10 @@ export function previousOfCron(rule: CronRule, before: number): number | undefin
 }
 
 function cronOf(rule: CronRule): Cron {
+  const known = parsed.find(
+    ({ cron, timeZone }) => cron === rule.cron && timeZone === rule.timeZone,
+  )
+  if (known !== undefined) return known.parser
   const options: CronOptions = {
     mode: '5-or-6-parts',
     // Accepts `0/15`, as Quartz, BullMQ and Kubernetes do.
@@ -51,11 +58,9 @@ function cronOf(rule: CronRule): Cron {
     // A fixed offset avoids `Intl`, which is most of the cost.
     ...(rule.timeZone === 'UTC' ? { utcOffset: 0 } : { timezone: rule.timeZone }),
   }
-  const key = `${rule.timeZone} ${rule.cron}`
-  const cron = parsed.get(key) ?? new Cron(rule.cron, options)
-  parsed.set(key, cron)
-  if (parsed.size > maxParsed) parsed.delete(parsed.keys().next().value as string)
-  return cron
+  const parser = new Cron(rule.cron, options)
+  if (parsed.unshift({ ...rule, parser }) > maxParsed) parsed.pop()
+  return parser
 }
 
 function isTimeZone(timeZone: string): boolean {
