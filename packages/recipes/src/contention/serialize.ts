@@ -18,11 +18,6 @@ export interface SerializeOptions {
   readonly turnMs?: number
 }
 
-/** Stands for the last operation that is queued on this path; undefined if there is none. */
-export function lastSerialized(state: object, path: string): object | undefined {
-  return linesOf(state).get(path)
-}
-
 /** Runs `run` after earlier operations on the same path of the same `state`. */
 export async function runSerialized<T>(
   state: object,

@@ -40,12 +40,10 @@ export interface TurnOptions extends Omit<SerializeOptions, 'path'> {
   readonly path: string
   /** How long the first ticket may block the others before they remove it. */
   readonly maxWaitMs: number
-  /** Separates calls on one path that must not wait for each other in this process. */
-  readonly line?: string
 }
 
 /**
- * Runs a call after this process's earlier calls in the same line, so that only the first of them
+ * Runs a call after this process's earlier calls on the same path, so that only the first of them
  * takes turns with other processes. Removes the call's ticket afterwards.
  */
 export function withTurn<T>(
@@ -53,8 +51,7 @@ export function withTurn<T>(
   options: TurnOptions,
   run: (turn: Turn) => Promise<T>,
 ): Promise<T> {
-  const { path, line = '' } = options
-  return runSerialized(state, { ...options, path: path + line }, async () => {
+  return runSerialized(state, options, async () => {
     using turn = new Turn(state, options)
     return await run(turn)
   })

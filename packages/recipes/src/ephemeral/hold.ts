@@ -14,8 +14,6 @@ export class Hold {
   /** Called when the hold ends. `loss` is undefined for a release. */
   onEnd: ((loss: { readonly reason: unknown } | undefined) => void) | undefined
   readonly #ticket: Ticket
-  /** Whether the holder is deleting the key itself and does not know the outcome yet. */
-  readonly #isFinishing: () => boolean
   /** Most holders never read the signal, so it and the error of a release are made on demand. */
   #controller: AbortController | undefined
   /** Set when the hold ends. */
@@ -27,9 +25,8 @@ export class Hold {
   readonly #gone = Promise.withResolvers<void>()
 
   /** The ticket must have been granted in the current event-loop iteration. */
-  constructor(peer: RecipePeer, ticket: Ticket, isFinishing: () => boolean = () => false) {
+  constructor(peer: RecipePeer, ticket: Ticket) {
     this.#ticket = ticket
-    this.#isFinishing = isFinishing
     this.#watches = ticket.paths.map((path) => peer.state.watch(path))
     const { sessionSignal } = ticket
     this.#leaveSession = onAbort(sessionSignal, () => this.end(sessionSignal.reason))
@@ -50,7 +47,6 @@ export class Hold {
     if (this.#reason !== undefined) return false
     const { status } = this.#ticket
     if (status === 'valid') return true
-    if (status === 'removed' && this.#isFinishing()) return true
     this.end(this.#ticket.reason(status))
     return false
   }

@@ -18,8 +18,6 @@ export interface JobGrant {
   readonly signals: readonly [AbortSignal, ...AbortSignal[]]
   /** Returns why the function must end, or undefined if it may go on. */
   readonly check: () => Interruption | undefined
-  /** Opens a watch whose events cause a check. It is opened only if the function reads its signal. */
-  readonly watch?: () => AsyncIterableIterator<unknown>
   /** Makes the signal's reason, for a policy that aborts it at the end of the attempt. */
   readonly endReason?: () => unknown
 }
@@ -140,7 +138,6 @@ class Attempt<Result> implements RunningAttempt {
     this.#controller = new AbortController()
     if (interruption !== undefined) this.#controller.abort(interruption.error)
     else if (this.#hasEnded) this.#abortAtEnd()
-    else if (grant.watch !== undefined) void this.#follow(grant.watch())
     return this.#controller.signal
   }
 
@@ -149,11 +146,6 @@ class Attempt<Result> implements RunningAttempt {
     const interruption = this.#options.grant.check()
     if (interruption !== undefined) this.#interrupt(interruption)
     return this.#interruption
-  }
-
-  async #follow(watch: AsyncIterableIterator<unknown>): Promise<void> {
-    this.#cleanups.push(() => void watch.return?.())
-    for await (const _ of watch) if (this.check() !== undefined) return
   }
 
   #startTimeout(): void {
