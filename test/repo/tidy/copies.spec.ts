@@ -25,10 +25,14 @@ const perCopy = {
   'packages/recipes/src/locks/permit-check.ts checks': 'a cache',
   'packages/recipes/src/locks/permit-check.ts checksOfTries': 'a cache',
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
-  'packages/recipes/src/queue/labels.ts lastNonce': 'each copy counts from its own random start',
-  'packages/recipes/src/rate-limiter/issuer.ts demands': 'each copy estimates its own calls',
+  'packages/recipes/src/queue/consumer/about.ts decoded': 'a cache',
   'packages/recipes/src/queue/schedules/cron.ts parsed': 'a cache',
   'packages/recipes/src/queue/schedules/cron.ts knownZones': 'a cache',
+  'packages/recipes/src/queue/take/taker.ts takersOf': 'each copy is a consumer of its own',
+  'packages/recipes/src/queue/upgrade/gate.ts warned': 'each copy warns once',
+  'packages/recipes/src/queue/upgrade/old-puts.ts lastNonce':
+    'each copy counts from its own random start',
+  'packages/recipes/src/rate-limiter/issuer.ts demands': 'each copy estimates its own calls',
   'packages/recipes/src/rate-limiter/keys.ts mismatches': 'each copy warns once',
   'packages/recipes/src/rate-limiter/keys.ts writers': 'each copy merges only its own keys',
   'packages/recipes/src/rate-limiter/rate-limiter.ts issuersOf':
