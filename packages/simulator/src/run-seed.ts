@@ -36,6 +36,7 @@ import { Simulation } from './simulation.ts'
 import { History } from './workload/history.ts'
 import { randomLeaderWork } from './workload/leader-work.ts'
 import { Messaging, sendsMessages } from './workload/messaging.ts'
+import { queueShareOf } from './workload/queue-actions.ts'
 import { Workload } from './workload/workload.ts'
 import { Processor, processorOf } from './world/processor.ts'
 import { World } from './world/world.ts'
@@ -84,6 +85,7 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
     replacesMachines: seed % 7 < 3,
     hasLifelines: hasLifelines(seed),
     zones: zonesOf(seed),
+    queueShare: queueShareOf(seed),
     ...options.plan,
   })
   const simulation = new Simulation({ world, plan, write: options.write, without: options.without })

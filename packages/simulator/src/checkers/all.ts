@@ -16,6 +16,7 @@ import { Watches } from './kv/watches.ts'
 import { LastWrites } from './last-writes.ts'
 import { Oracle, type OracleListener } from './oracle.ts'
 import { Outvoted } from './outvoted.ts'
+import { QueueChecks } from './queues/queue-checks.ts'
 import { Bootstraps } from './raft/bootstraps.ts'
 import { FirstTokens } from './raft/first-tokens.ts'
 import { Identities } from './raft/identities.ts'
@@ -61,9 +62,11 @@ export function watchAll(simulation: Simulation, watched: Watched, kept?: Lastin
     onExpired: (key) => expiries.onExpired(key),
   }
   const oracle = new Oracle(heard, simulation.plan.storeBytes)
-  const logChecker = new LogChecker(simulation, (entry, index) =>
-    oracle.apply(entry, index, simulation.world.now),
-  )
+  const queues = new QueueChecks(simulation, oracle)
+  const logChecker = new LogChecker(simulation, (entry, index) => {
+    oracle.apply(entry, index, simulation.world.now)
+    queues.onCommitted(entry, index)
+  })
   const members = kept?.members ?? new Members(simulation, gentleForMs)
   const terms = kept?.terms ?? new Terms(simulation)
   const tokens = kept?.tokens ?? new FirstTokens(simulation)
@@ -88,6 +91,7 @@ export function watchAll(simulation: Simulation, watched: Watched, kept?: Lastin
     new LocalReads(simulation),
     workload,
     new Operations(simulation, history, oracle),
+    queues,
     watches,
     members,
     new AddressChanges(simulation),

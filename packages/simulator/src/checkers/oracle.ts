@@ -9,11 +9,15 @@ import {
   type ChangeBatch,
   type Entry,
   type Operation,
+  type Put,
+  type QueueOutcome,
   type Step,
   stepsOf,
 } from '@quorate/replicated-state'
 import { firstValueOf, textOf, valueOfAddend } from '../workload/history.ts'
 import { refusalOfSum, sumOf } from './model.ts'
+import { acceptPut, codeOfPut, needOfPut } from './queues/model/puts.ts'
+import { ModelQueues, outcomeOf } from './queues/model/queues.ts'
 import { StoreSpace } from './store-space.ts'
 
 export interface OracleKey {
@@ -52,6 +56,8 @@ export interface Revision {
   readonly isExpiry: boolean
 }
 
+type Cause = Partial<Pick<Revision, 'ended' | 'isExpiry'>>
+
 /** Callbacks for checkers that judge session ends and expiries in true time. */
 export interface OracleListener {
   readonly onEnded: (session: OracleSession, ending: Ending) => void
@@ -70,7 +76,11 @@ export interface OperationOutcome {
   readonly revision: number
   /** The key of each step, as reported to the caller. */
   readonly keys: readonly Applied[]
+  /** For an action on a queue that was not refused. */
+  readonly queue?: QueueOutcome | undefined
 }
+
+type Performed = Pick<OperationOutcome, 'outcome' | 'step' | 'keys' | 'queue'>
 
 /** The changes of the operation in progress, and the result of each step. */
 interface Draft {
@@ -83,13 +93,16 @@ interface Draft {
 export class Oracle {
   readonly keys = new Map<string, OracleKey>()
   readonly sessions = new Map<number, OracleSession>()
+  readonly queues = new ModelQueues()
+  /** The outcome of the last operation that was applied. */
+  latest: OperationOutcome | undefined
   /** The revision at which the cluster has started. */
   base = 0
   /** Indexed by the distance from `base`. */
   readonly revisions: (Revision | undefined)[] = [undefined]
   /** The outcomes of writes, keyed by the value that they write. */
   readonly fates = new Map<string, OperationOutcome>()
-  /** The outcomes of deletions, which write no value, in log order. */
+  /** The outcomes of the operations that write no value to a key, such as deletions, in log order. */
   readonly deletions: OperationOutcome[] = []
   /** Every path that ever held a key. */
   readonly paths = new Set<string>()
@@ -106,10 +119,10 @@ export class Oracle {
   #time = 0
   #addKeepsExpiry = false
 
-  /** `storeBytes` limits the total size of all keys, until a configuration sets another limit. */
+  /** `storeBytes` limits the total size of the keys and queues, until a configuration sets another limit. */
   constructor(heard: OracleListener, storeBytes: number) {
     this.#listener = heard
-    this.space = new StoreSpace(storeBytes)
+    this.space = new StoreSpace(storeBytes, () => this.queues.bytes)
   }
 
   get revision(): number {
@@ -129,6 +142,11 @@ export class Oracle {
   apply(entry: Entry, index: number, at: number): void {
     this.#at = at
     this.#index = index
+    this.#applyEntry(entry, index, at)
+    this.space.onChanged(this.keys.values())
+  }
+
+  #applyEntry(entry: Entry, index: number, at: number): void {
     switch (entry.type) {
       case 'open-session': {
         const { peer, boot, number } = entry.session
@@ -187,7 +205,10 @@ export class Oracle {
     if (session === undefined || entry.sequence !== session.applied + 1) return
     session.applied++
     const { operation } = entry
-    const done = this.#perform(stepsOf(operation), session.handle)
+    const done =
+      operation.type === 'queue'
+        ? this.#actOnQueue(operation, session.handle)
+        : this.#perform(stepsOf(operation), session.handle)
     if (done.outcome === 'store-full') this.lastFullIndex = this.#index
     const value = firstValueOf(operation)
     const fate: OperationOutcome = {
@@ -195,18 +216,54 @@ export class Oracle {
       operation,
       index: this.#index,
       outcome: done.outcome,
-      step: operation.type === 'transaction' ? done.step : undefined,
+      step: ['transaction', 'queue'].includes(operation.type) ? done.step : undefined,
       revision: done.outcome === 'ok' ? this.revision : 0,
       keys: done.keys,
+      queue: done.queue,
     }
+    this.latest = fate
     if (value === undefined) this.deletions.push(fate)
     else this.fates.set(textOf(value), fate)
   }
 
-  #perform(
-    steps: readonly Step[],
+  /** An action that is not refused takes a revision, although no key changes. */
+  #actOnQueue({ path, action }: Extract<Operation, { type: 'queue' }>, session: number): Performed {
+    if (action.type === 'put' && action.steps.length > 0)
+      return this.#putWithSteps(path, action.puts[0] as Put, action, session)
+    const queue = this.queues.perform(path, action, {
+      session,
+      revision: this.revision + 1,
+      logTime: this.#time,
+      fits: (bytes, share) => this.space.admitsGrowth(this.keys.values(), bytes, share),
+    })
+    if (queue !== undefined) this.#addRevision([])
+    return { outcome: queue ? 'ok' : 'store-full', step: undefined, keys: [], queue }
+  }
+
+  #putWithSteps(
+    path: string,
+    put: Put,
+    { steps, capacity }: { readonly steps: readonly Step[]; readonly capacity: number | undefined },
     session: number,
-  ): { outcome: string; step: number | undefined; keys: readonly Applied[] } {
+  ): Performed {
+    const { space, keys, revision } = this
+    const queue = this.queues.at(path)
+    const [code, need] = [codeOfPut(queue, put, capacity), needOfPut(queue, put)]
+    const sizeBefore = space.sizeWith(keys.values())
+    const done = this.#perform(steps, session, () => {
+      if (code !== 'done') return code
+      const grows = space.sizeWith(keys.values()) + need > sizeBefore
+      return grows && !space.admitsGrowth(keys.values(), need) ? 'store-full' : undefined
+    })
+    if (done.outcome === 'ok') {
+      acceptPut(queue, put)
+      if (this.revision === revision) this.#addRevision([])
+    } else if (done.outcome !== code) return done
+    return { ...done, outcome: 'ok', queue: outcomeOf([code]) }
+  }
+
+  /** `veto` is asked once all steps have succeeded. If it names an outcome, they are undone. */
+  #perform(steps: readonly Step[], session: number, veto?: () => string | undefined): Performed {
     const before = [...this.keys]
     const sequence = this.#sequence
     const draft: Draft = { changes: [], keys: [], grown: [] }
@@ -222,6 +279,8 @@ export class Oracle {
       if (outcome !== undefined) return refused(outcome, step)
       this.#change(named, session, draft)
     }
+    const vetoed = veto?.()
+    if (vetoed !== undefined) return refused(vetoed)
     const earlier = before.map(([, key]) => key)
     const grown = draft.grown.flatMap((path) => this.keys.get(path) ?? [])
     if (!this.space.admits(earlier, this.keys.values(), grown)) return refused('store-full')
@@ -331,6 +390,7 @@ export class Oracle {
       .sort()
       .map((path) => this.#remove(path))
     this.#changed(changes, { ended: session })
+    this.queues.endSession(session.handle, this.#time)
     this.#listener.onEnded(session, ending)
   }
 
@@ -361,10 +421,13 @@ export class Oracle {
     }
   }
 
-  #changed(changes: Change[], cause: Partial<Pick<Revision, 'ended' | 'isExpiry'>> = {}): void {
+  #changed(changes: Change[], cause: Cause = {}): void {
     if (changes.length === 0) return
     this.#dropContainers(changes)
-    this.space.onChanged(this.keys.values())
+    this.#addRevision(changes, cause)
+  }
+
+  #addRevision(changes: Change[], cause: Cause = {}): void {
     const revision = this.revision + 1
     const batch = { revision, changes }
     const { ended, isExpiry = false } = cause

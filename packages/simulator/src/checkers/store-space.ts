@@ -17,28 +17,41 @@ export class StoreSpace {
   #start: number
   /** What queues have freed above the limit, up to 16 KiB. Only a promotion may use it again. */
   #freed = 0
+  readonly #queueBytes: () => number
 
-  constructor(limit: number) {
+  constructor(limit: number, queueBytes: () => number) {
+    this.#queueBytes = queueBytes
     this.#limit = limit
     this.#start = limit
   }
 
   configure(limit: number, hasReserve: boolean, keys: Iterable<Key>): void {
     const highest = this.hasReserve ? this.#start : Number.POSITIVE_INFINITY
-    this.#start = Math.max(limit, Math.min(highest, bytesOf(keys)))
+    this.#start = Math.max(limit, Math.min(highest, this.sizeWith(keys)))
     this.#limit = limit
     this.hasReserve = hasReserve
   }
 
   onChanged(keys: Iterable<Key>): void {
     if (this.#start === this.#limit) return
-    this.#start = Math.max(this.#limit, Math.min(this.#start, bytesOf(keys)))
+    this.#start = Math.max(this.#limit, Math.min(this.#start, this.sizeWith(keys)))
+  }
+
+  /** The size of the store with these keys, and the queues as they are. */
+  sizeWith(keys: Iterable<Key>): number {
+    return bytesOf(keys) + this.#queueBytes()
+  }
+
+  /** Whether a queue may grow by this much, with this share of the reserve. */
+  admitsGrowth(keys: Iterable<Key>, growth: number, share = 0): boolean {
+    const ceiling = this.hasReserve && share > 0 ? this.#ceilingOf(share) : this.#limit
+    return growth <= 0 || this.sizeWith(keys) + growth <= ceiling
   }
 
   /** Whether a write fits. `grown` are the keys that it has created or made longer. */
   admits(before: readonly Key[], after: Iterable<Key>, grown: readonly Key[]): boolean {
     const kept = [...after]
-    const [bytes, bytesBefore] = [bytesOf(kept), bytesOf(before)]
+    const [bytes, bytesBefore] = [this.sizeWith(kept), this.sizeWith(before)]
     const [old, current] = [new Set(before), new Set(kept.map(({ path }) => path))]
     const deleted = before.filter(({ path }) => !current.has(path))
     const changed = [...deleted, ...kept.filter((key) => !old.has(key))]
@@ -51,10 +64,13 @@ export class StoreSpace {
       return true
     }
     const share = this.hasReserve && grown.length > 0 ? Math.min(...grown.map(shareOf)) : 0
-    const reserve = Math.max(mib, Math.min(32 * mib, this.#start))
-    const fits = share > 0 && bytes <= this.#start + share * reserve
+    const fits = share > 0 && bytes <= this.#ceilingOf(share)
     if (fits) this.writesInReserve++
     return fits
+  }
+
+  #ceilingOf(share: number): number {
+    return this.#start + share * Math.max(mib, Math.min(32 * mib, this.#start))
   }
 }
 

@@ -174,6 +174,8 @@ export interface Plan {
   readonly livenessMs: number
   /** The mean time between two operations across the cluster. */
   readonly operationEveryMs: number
+  /** The share of those operations that act on queues. See `queueShareOf`. */
+  readonly queueShare: number
   /** The mean time between two faults of each kind. A kind that is not listed never occurs. */
   readonly faultEveryMs: ReadonlyMap<FaultKind, number>
   /** If set, the run ends with a failover on disks that take this long to sync. */
@@ -227,6 +229,7 @@ const defaultPlan: Plan = {
   safetyMs: 48_000,
   livenessMs: bounds.livenessMs,
   operationEveryMs: 0,
+  queueShare: 0,
   faultEveryMs: new Map(),
   linkBreakMs: 1_000,
 }

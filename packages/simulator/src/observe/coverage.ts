@@ -23,6 +23,7 @@ export const requiredMarks: readonly string[] = [
   'app-refused',
   'app-store-full',
   'reserve-used',
+  'queue-claimed',
   'app-not-applied',
   'app-read',
   'app-withdraw',

@@ -258,6 +258,11 @@ export class Script {
 
   // Operations
 
+  /** The random operations, which run only once a script starts them. */
+  get workload(): Workload {
+    return this.#workload
+  }
+
   write(peer: SimulatedPeer, make: (value: Uint8Array) => Operation): Write {
     return this.#application(peer).write(make)
   }

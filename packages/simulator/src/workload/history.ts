@@ -132,7 +132,12 @@ export function describeChange({ type, path, value, version, revision }: Change)
 }
 
 export function describeOperation(operation: Operation): string {
-  return stepsOf(operation).map(describeStep).join(', ')
+  const steps = stepsOf(operation).map(describeStep)
+  if (operation.type !== 'queue') return steps.join(', ')
+  const action = JSON.stringify({ ...operation.action, steps: undefined }, (_key, field) =>
+    field instanceof Uint8Array ? textOf(field) : field,
+  )
+  return [`${operation.path} ${action}`, ...steps].join(', ')
 }
 
 function describeStep(step: Step): string {

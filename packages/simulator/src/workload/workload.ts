@@ -12,6 +12,7 @@ import type { Simulation } from '../simulation.ts'
 import type { World } from '../world/world.ts'
 import { Application } from './application.ts'
 import { counters, type History, padded, secondValue, textOf } from './history.ts'
+import { QueueActions } from './queue-actions.ts'
 
 const plain = ['/a/1', '/a/2', '/a/3', '/b/1', '/b/2', '/c/1']
 const ephemeral = ['/e/1', '/e/2', '/e/3', '/e/4', '/f/1', '/f/2']
@@ -43,11 +44,13 @@ export class Workload implements Observer {
   readonly #applications = new Map<ProcessRun, Application>()
   /** A host outlasts its run if the peer rejoins. */
   readonly #ofHosts = new WeakMap<ProcessRun['host'], Application>()
+  readonly #queues: QueueActions
   #isOver = false
 
   constructor(simulation: Simulation, history: History) {
     this.#simulation = simulation
     this.#history = history
+    this.#queues = new QueueActions(simulation.world)
   }
 
   application(run: ProcessRun): Application {
@@ -104,14 +107,15 @@ export class Workload implements Observer {
   }
 
   #act(): void {
-    const { world } = this.#simulation
+    const { world, plan } = this.#simulation
     const applications = [...this.#applications.values()]
     if (applications.length === 0) return
     const application = world.pick(applications)
     // The operations of a burst are in flight together when a fault occurs.
     const burst = world.chance(0.1) ? 5 : 1
     for (let i = 0; i < burst; i++) {
-      if (world.chance(0.2)) this.#count(application)
+      if (world.chance(plan.queueShare)) this.#queues.act(application)
+      else if (world.chance(0.2)) this.#count(application)
       else if (world.chance(0.35)) this.#read(application)
       else application.write(drawOperation(world, application.run))
     }

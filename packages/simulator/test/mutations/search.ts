@@ -73,6 +73,7 @@ export function run(
       hasExits: false,
       hasLifelines: false,
       isOnLan: false,
+      queueShare: 0,
       ...row.plan,
     }
     const kind = plan.auto ? 'auto' : plan.zookeeper ? 'zookeeper' : 'classic'

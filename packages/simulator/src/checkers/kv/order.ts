@@ -76,7 +76,7 @@ export class Order implements Observer {
       else operations.push(operation)
     }
     const deletions = new Deletions(this.#oracle, this.#history)
-    for (const write of this.#history.writes) {
+    for (const write of this.#history.writes.filter(hasSteps)) {
       const fate = this.#oracle.fates.get(String(write.number)) ?? deletions.fateOf(write)
       const operation = ofWrite(write, fate)
       if (operation !== undefined) add(pathOf(write), { ...operation, place: fate?.index })
@@ -103,7 +103,7 @@ class Deletions {
   constructor(oracle: Oracle, history: History) {
     const left = new Set(oracle.deletions)
     const deletions = history.writes.filter(
-      ({ operation }) => firstValueOf(operation) === undefined,
+      (write) => hasSteps(write) && firstValueOf(write.operation) === undefined,
     )
     for (const write of deletions) {
       if (write.result?.ok !== true) continue
@@ -141,6 +141,11 @@ class Deletions {
   }
 }
 
+/** Most actions on a queue have none. */
+function hasSteps({ operation }: Write): boolean {
+  return stepsOf(operation).length > 0
+}
+
 /** Returns undefined if the write certainly had no effect. */
 function ofWrite(
   write: Write,
@@ -151,6 +156,8 @@ function ofWrite(
   // Free space and key revisions depend on all directories, so the oracle checks them. Only writes
   // that the oracle accepts count here.
   if (fate?.outcome === 'store-full') return undefined
+  // A put that its queue does not accept commits no step.
+  if (fate?.queue?.codes.some((code) => code !== 'done')) return undefined
   const all = stepsOf(operation)
   const isOfRevision = all.some(({ type }) => type === 'check-revision')
   if (isOfRevision && fate?.outcome !== 'ok') return undefined

@@ -39,6 +39,7 @@ import { keyMutations } from './keys.ts'
 import { leaderChangeMutations } from './leader-changes.ts'
 import { messageMutations } from './messages.ts'
 import { newsMutations } from './missed-news.ts'
+import { queueMutations } from './queues.ts'
 import { reconfigurationMutations } from './reconfiguration.ts'
 import { rejoinMutations } from './rejoins.ts'
 import { replacementMutations } from './replacements.ts'
@@ -459,6 +460,7 @@ export const mutations: readonly Mutation[] = [
   ...electionMutations,
   ...keyMutations,
   ...stateMutations,
+  ...queueMutations,
   ...leaderChangeMutations,
   ...callerCommitMutations,
   ...copyMutations,

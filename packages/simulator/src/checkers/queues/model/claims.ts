@@ -1,0 +1,82 @@
+/** The model's rules for a claim. It looks at every item to choose the next one. */
+import type { Claim, Item } from '@quorate/replicated-state'
+import { asFailed, type Caller } from './endings.ts'
+import type { ModelGroup, ModelQueue } from './queue.ts'
+
+export function grant(
+  queue: ModelQueue,
+  claim: Claim,
+  caller: Caller,
+): { claimed: number[]; dropped: number[] } {
+  const claimed: number[] = []
+  const dropped: number[] = []
+  const offer = (item: Item) => {
+    const reason = reasonToFail(item, claim)
+    if (reason !== undefined) {
+      dropped.push(item.number)
+      queue.swap(item, asFailed(queue, item, reason, caller.now))
+    } else if (claimed.length < claim.count) {
+      claimed.push(item.number)
+      begin(queue, item, claim, caller)
+    }
+  }
+  for (const number of claim.admits) {
+    const item = queue.withNumber(number)
+    if (item && waitsAfterCrash(item) && hasSlot(queue, item.group, claim)) offer(item)
+  }
+  while (claimed.length < claim.count) {
+    const item = nextItem(queue, claim)
+    if (item === undefined) break
+    if (item.suspicion === 0) offer(item)
+    else queue.swap(item, { ...item, keepsPlace: true })
+  }
+  return { claimed, dropped }
+}
+
+function waitsAfterCrash({ state, keepsPlace, suspicion }: Item): boolean {
+  return suspicion > 0 && keepsPlace && state === 'waiting'
+}
+
+function hasSlot(queue: ModelQueue, name: string | undefined, claim: Claim): boolean {
+  if (name === undefined) return true
+  const active = queue.inGroup(name).filter(({ state }) => state === 'active')
+  const allowed = queue.groups.get(name)?.rate?.count ?? Number.POSITIVE_INFINITY
+  return active.length < claim.groupConcurrency && queue.startsOf(name) < allowed
+}
+
+function nextItem(queue: ModelQueue, claim: Claim): Item | undefined {
+  const firsts = [...queue.groups].flatMap(([name, { turn }]) => {
+    const items = queue.inGroup(name)
+    const isHeldUp = items.some(
+      (item) => waitsAfterCrash(item) || (item.state === 'delayed' && item.keepsPlace),
+    )
+    const isInOrder = name !== undefined && claim.groupConcurrency === 1
+    if ((isInOrder && isHeldUp) || !hasSlot(queue, name, claim)) return []
+    const [item] = items
+      .filter((one) => one.state === 'waiting' && !waitsAfterCrash(one))
+      .sort((a, b) => a.position - b.position)
+      .sort((a, b) => b.priority - a.priority)
+      .sort((a, b) => Number(b.keepsPlace) - Number(a.keepsPlace))
+    return item === undefined ? [] : [{ item, turn }]
+  })
+  return firsts.sort((a, b) => b.item.priority - a.item.priority || a.turn - b.turn)[0]?.item
+}
+
+/** The texts take space in the store, so they are part of the model. */
+function reasonToFail(item: Item, { limits }: Claim): string | undefined {
+  if (limits && item.attempts >= limits.attempts)
+    return item.error ?? `attempt ${item.attempts} failed on a worker that allows more attempts`
+  if (!limits || item.crashes < limits.maxCrashes) return undefined
+  const cause = item.error === undefined ? '' : `${item.error}; `
+  return `${cause}the item has reached maxCrashes: ${limits.maxCrashes}`
+}
+
+function begin(queue: ModelQueue, item: Item, { limits, rate }: Claim, caller: Caller): void {
+  const group = queue.groups.get(item.group) as ModelGroup
+  group.turn = queue.draw()
+  if (rate !== undefined && item.group !== undefined) group.rate = rate
+  const used = limits ? { attempts: item.attempts + 1, isCounted: true } : { takes: item.takes + 1 }
+  const hold = { holder: caller.consumer, claim: caller.revision, time: caller.now }
+  const flags = { keepsPlace: true, isTried: true, isStarting: group.rate !== undefined }
+  queue.swap(item, { ...item, ...used, ...hold, ...flags, state: 'active' })
+}

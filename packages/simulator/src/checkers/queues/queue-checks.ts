@@ -1,0 +1,144 @@
+/**
+ * Q1 to Q5. A peer may apply many entries in one step, so a replica of the checker's own applies the
+ * committed entries one by one. Q2 to Q5 judge what it does without the model; Q1 and L3 compare it
+ * with the model. The peers must report its outcomes (S3), and end with the model's queues.
+ *
+ * Only the first fault is reported, under its most specific invariant. After it, the model and the
+ * replicas differ for good.
+ */
+import { type ClusterNotice, limitsOf } from '@quorate/cluster'
+import { type Entry, type QueueOutcome, Replica } from '@quorate/replicated-state'
+import type { Observer } from '../../observe/observer.ts'
+import type { ProcessRun } from '../../process-run.ts'
+import type { Simulation } from '../../simulation.ts'
+import { textOf } from '../../workload/history.ts'
+import type { Invariant } from '../invariants.ts'
+import type { Oracle } from '../oracle.ts'
+import { deviationOf, itemsOf, lossOf, valuesOf } from './contents.ts'
+import { GroupLimits } from './group-limits.ts'
+import { Holders } from './holders.ts'
+import type { ModelQueue } from './model/queue.ts'
+import type { Transition } from './transition.ts'
+
+interface Notes {
+  readonly holders: Holders
+  readonly groups: GroupLimits
+  isPaused: boolean
+}
+
+export class QueueChecks implements Observer {
+  readonly #simulation: Simulation
+  readonly #oracle: Oracle
+  readonly #replica = new Replica(undefined, limitsOf)
+  /** The replica applies nothing before the first action, so a run without queues costs no more. */
+  readonly #unapplied: Entry[] = []
+  readonly #notes = new Map<string, Notes>()
+  /** Each outcome with its revision, as text. */
+  readonly #outcomes = new Set<string>()
+  readonly #reported: { readonly by: string; readonly outcome: string }[] = []
+  #hasFault = false
+
+  constructor(simulation: Simulation, oracle: Oracle) {
+    this.#simulation = simulation
+    this.#oracle = oracle
+  }
+
+  /** Call it for each committed entry, after the oracle. */
+  onCommitted(entry: Entry, index: number): void {
+    const { queues, latest } = this.#oracle
+    if (queues.byPath.size === 0) return void this.#unapplied.push(entry)
+    for (const earlier of this.#unapplied.splice(0)) this.#replica.apply(earlier)
+    const hasChangedKeys = (this.#replica.apply(entry)?.changes.length ?? 0) > 0
+    const fate = latest?.index === index ? latest : undefined
+    const operation = fate?.operation.type === 'queue' ? fate.operation : undefined
+    if (entry.type === 'operation' && operation === undefined) return
+    const session = fate?.session.handle
+    const outcome = session === undefined ? undefined : this.#outcomeOf(session)
+    const ofEntry = { session, index, hasChangedKeys, logTime: this.#replica.time }
+    for (const [path, model] of queues.byPath) {
+      if (operation !== undefined && operation.path !== path) continue
+      const items = itemsOf(this.#replica.queues.get(path))
+      const claimed = items.filter(({ number }) => outcome?.claimed.includes(number))
+      this.#check(path, model, { ...ofEntry, action: operation?.action, outcome, items, claimed })
+    }
+    const [actual, expected] = [describe(outcome), describe(fate?.queue)]
+    if (actual !== expected) this.#report('L3', `entry ${index} gives ${actual}, not ${expected}`)
+  }
+
+  readonly onNotice = (run: ProcessRun, notice: ClusterNotice): void => {
+    if (notice.type !== 'result' || !notice.result.ok || notice.result.queue === undefined) return
+    const { revision, queue } = notice.result
+    this.#reported.push({ by: run.name, outcome: `${describe(queue)} at revision ${revision}` })
+  }
+
+  readonly onStep = (): void => {
+    if (this.#reported.length === 0) return
+    for (const { by, outcome } of this.#reported.splice(0)) {
+      if (!this.#outcomes.has(outcome))
+        this.#report('S3', `${by} reports ${outcome}, which no action in the log had`)
+    }
+  }
+
+  readonly onVerdict = (): void => {
+    for (const { name, host } of this.#simulation.runs()) {
+      const { appliedIndex, replica } = host.cluster.state
+      if (appliedIndex !== this.#oracle.index) continue
+      for (const [path, model] of this.#oracle.queues.byPath) {
+        const queue = replica.queues.get(path)
+        this.#report('Q1', lossOf(itemsOf(queue), model), `${path} at ${name}`)
+        this.#report('L3', deviationOf(queue, model), `${path} at ${name}`)
+      }
+    }
+  }
+
+  #outcomeOf(session: number): QueueOutcome | undefined {
+    const outcome = [...(this.#replica.sessions.get(session)?.outcomes ?? [])].at(-1)
+    if (outcome?.ok !== true || outcome.queue === undefined) return undefined
+    const { codes, claimed, dropped } = outcome.queue
+    this.#outcomes.add(`${describe(outcome.queue)} at revision ${outcome.revision}`)
+    for (const code of codes) this.#simulation.count(`queue-${code}`)
+    if (claimed.length > 0) this.#simulation.count('queue-claimed', claimed.length)
+    if (dropped.length > 0) this.#simulation.count('queue-dropped', dropped.length)
+    return outcome.queue
+  }
+
+  #check(path: string, model: ModelQueue, transition: Transition): void {
+    const notes = this.#notes.get(path) ?? {
+      holders: new Holders((session) => this.#oracle.sessions.has(session)),
+      groups: new GroupLimits(),
+      isPaused: false,
+    }
+    this.#notes.set(path, notes)
+    const { action, outcome, claimed, items, index } = transition
+    const where = `${path} after entry ${index}`
+    if (action?.type === 'pause' && outcome !== undefined) notes.isPaused = action.isPaused
+    if (notes.isPaused && claimed.length > 0) this.#report('Q3', 'a claim follows the pause', where)
+    this.#report('Q2', notes.holders.problem(transition), where)
+    this.#report('Q4', notes.groups.problem(transition), where)
+    this.#report('Q5', halfCommitOf(transition), where)
+    this.#report('Q1', lossOf(items, model), where)
+    this.#report('L3', deviationOf(this.#replica.queues.get(path), model), where)
+  }
+
+  #report(invariant: Invariant, problem: string | undefined, where?: string): void {
+    if (problem === undefined || this.#hasFault) return
+    this.#hasFault = true
+    this.#simulation.report(invariant, where === undefined ? problem : `${where}: ${problem}`)
+  }
+}
+
+/** Q5: a put and its transaction commit together. The workload's transactions all write a key. */
+function halfCommitOf({ action, items, hasChangedKeys }: Transition): string | undefined {
+  const put = action?.type === 'put' && action.steps.length > 0 ? action.puts[0] : undefined
+  if (put === undefined) return undefined
+  const value = textOf(put.value)
+  if (valuesOf(items).includes(value) === hasChangedKeys) return undefined
+  return hasChangedKeys
+    ? `a transaction commits without its item ${value}`
+    : `item ${value} is added without its transaction`
+}
+
+function describe(outcome: QueueOutcome | undefined): string {
+  if (outcome === undefined) return 'a refusal'
+  return `codes [${outcome.codes}], claimed [${outcome.claimed}], dropped [${outcome.dropped}]`
+}
