@@ -26,7 +26,6 @@ const perCopy = {
   'packages/recipes/src/locks/permit-check.ts checksOfTries': 'a cache',
   'packages/recipes/src/locks/permit-line.ts lastsOf': 'each copy waits as a process would',
   'packages/recipes/src/queue/consumer/about.ts decoded': 'a cache',
-  'packages/recipes/src/queue/schedules/cron.ts parsed': 'a cache',
   'packages/recipes/src/queue/schedules/cron.ts knownZones': 'a cache',
   'packages/recipes/src/queue/take/taker.ts takersOf': 'each copy is a consumer of its own',
   'packages/recipes/src/queue/upgrade/gate.ts warned': 'each copy warns once',

@@ -60,6 +60,9 @@ describe('the status of a queue', function () {
       isPaused: false,
       lacksWorker: false,
       overdue: [],
+      isUpgrading: false,
+      schedules: 0,
+      lateSchedules: 0,
     })
     for (const value of ['a', 'b']) await q.at(0).put(value)
     assert.equal(status().lacksWorker, true)
