@@ -10,7 +10,9 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { queue, scheduler } from '@quorate/recipes'
 import { bytes, createPeer, text, uniqueCluster } from '@quorate/test-support/peers'
+import { until } from '@quorate/test-support/until'
 import { errors, opcodes } from '@quorate/zookeeper'
 import type { Peer } from 'quorate'
 import { run } from '../command/run.ts'
@@ -41,8 +43,8 @@ async function assertWhole(peer: Peer): Promise<void> {
   ])
   const stranger = await clientOf(peer, false)
   assert.equal((await stranger.read(opcodes.getData, '/private')).error, errors.noPermission)
-  const [queue] = await treeOf(owner, '/queue')
-  assert.deepEqual([queue?.data, queue?.cversion, queue?.children, queue?.pzxid], [null, 4, 2, 7n])
+  const [line] = await treeOf(owner, '/queue')
+  assert.deepEqual([line?.data, line?.cversion, line?.children, line?.pzxid], [null, 4, 2, 7n])
   assert.equal(await create(owner, '/queue/item-', { mode: 2 }), '/queue/item-0000000003')
   assert.equal(text((await peer.state.get('/implicit/native'))?.value), 'n')
   await peer.state.delete('/implicit/native')
@@ -50,7 +52,7 @@ async function assertWhole(peer: Peer): Promise<void> {
   assert.equal((await treeOf(owner, '/box')).length, 2)
 }
 
-describe('Stored formats that hold whole nodes', function () {
+describe('Stored formats that hold whole nodes or queues', function () {
   this.timeout(60_000)
   let directory: string
   let peer: Peer | undefined
@@ -70,6 +72,41 @@ describe('Stored formats that hold whole nodes', function () {
     const { code, stderr } = await run(peer, 'restore', backup)
     assert.equal(code, 0, stderr)
     await assertWhole(peer)
+  })
+
+  // The first code with format 3 wrote the file. Never regenerate it with later code.
+  it("a backup of format 3 restores with its items, schedules, pause and a scheduler's retry", async () => {
+    peer = await createPeer({ cluster: uniqueCluster('formats'), bootstrap: { expect: 1 } })
+    await peer.ready()
+    const { code, stderr } = await run(peer, 'restore', backup.replace('format-2', 'format-3'))
+    assert.equal(code, 0, stderr)
+    assert.equal((await peer.state.text.get('/account'))?.value, 'saved')
+    const mails = queue(peer, 'mails').text
+    const summaryOf = ({ value, id, state, group, priority, attempts, dueAt }) =>
+      [value, id, state, group, priority, attempts, dueAt?.getTime()].join()
+    assert.deepEqual((await mails.list()).map(summaryOf).sort(), [
+      'v-active,active,waiting,active,0,1,',
+      'v-backoff,backoff,delayed,backoff,0,1,3375969144893',
+      'v-behind,,waiting,backoff,0,0,',
+      'v-delayed,delayed,delayed,,0,0,3375969204926',
+      'v-failed,failed,failed,failed,0,1,',
+      'v-plain,,waiting,,0,0,',
+      'v-urgent,,waiting,,5,0,',
+    ])
+    assert.equal((await mails.get('backoff'))?.error, 'no backoff')
+    const taken = []
+    for (let i = 0; i < 4; i++) taken.push((await mails.tryTake())?.value)
+    assert.deepEqual(taken.sort(), ['v-active', 'v-plain', 'v-urgent', undefined])
+    const schedule = new Date('2100-01-01T00:00:00Z')
+    const [yearly] = await mails.listSchedules()
+    assert.deepEqual([yearly?.id, yearly?.value, yearly?.next], ['yearly', 'v-yearly', schedule])
+    const west = queue(peer, 'eu/west').text
+    await west.put('held back')
+    assert.equal(await west.tryTake(), undefined)
+    const attempts = []
+    await using job = scheduler(peer, 'retrying', { schedule, run: (one) => attempts.push(one.attempt) })
+    await until('it is tried again', async () => (await job.history())[0]?.outcome === 'succeeded')
+    assert.deepEqual(attempts, [2])
   })
 
   it('a directory of format 5 opens with its id, its feature and its nodes', async () => {

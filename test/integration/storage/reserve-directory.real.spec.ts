@@ -11,6 +11,7 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { queue } from '@quorate/recipes'
 import { bytes, createPeer, text } from '@quorate/test-support/peers'
 import { unpackDirectory } from './stored-directories.ts'
 
@@ -47,6 +48,7 @@ describe('a peer on a directory with the reserve', function () {
       await state.create('/lock', bytes('a'), { ephemeral: true })
       const promotion = state.transaction().delete(item)
       await promotion.create('/recipes/queues/q/items/1', new Uint8Array(4_000)).commit()
+      assert.equal((await queue(peer, 'q').take()).value.length, 4_000)
     })
   }
 })

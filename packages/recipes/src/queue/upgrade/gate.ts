@@ -25,10 +25,10 @@ import { hasOldKeys, OldQueue } from './old-queue.ts'
 /** The size of the values after which a batch ends. */
 export const maxBatchBytes = 256 * 1_024
 
-/** How often a waiting call checks the peers again. That sends nothing. */
-export const recheckMs = 250
+/** How often a waiting call checks the peers again. */
+export const recheckMs = 500
 
-const warned = new PeerCache<true>()
+const warned = new PeerCache<true>('upgrade-warnings')
 
 export function isNative(peer: RecipePeer, path: string): boolean {
   return portOf(peer).isEnabled() && !hasOldKeys(peer, path)
