@@ -104,7 +104,10 @@ describe('Stored formats that hold whole nodes or queues', function () {
     await west.put('held back')
     assert.equal(await west.tryTake(), undefined)
     const attempts = []
-    await using job = scheduler(peer, 'retrying', { schedule, run: (one) => attempts.push(one.attempt) })
+    await using job = scheduler(peer, 'retrying', {
+      schedule,
+      run: (one) => attempts.push(one.attempt),
+    })
     await until('it is tried again', async () => (await job.history())[0]?.outcome === 'succeeded')
     assert.deepEqual(attempts, [2])
   })

@@ -158,7 +158,7 @@ describe('quorate backup and restore', function () {
       await target.put('twice', { id, ifExists: 'ignore' })
     assert.deepEqual(await target.counts(), { waiting: 3, delayed: 1, active: 0, failed: 1 })
     const failed = { id: 'failed', value: 'failed', error: 'boom', attempts: 1 }
-    assert.deepEqual(await target.failed(), [failed])
+    assert.deepEqual(await target.failed(), [{ ...failed, group: undefined, priority: 0 }])
     await target.put('new')
     assert.equal(await target.retry('failed'), true)
     const seen: string[] = []

@@ -10,7 +10,7 @@ import { secret, useRelease } from '@quorate/test-support/released'
 import { until, within } from '@quorate/test-support/until'
 import { Registry } from 'prom-client'
 import { prometheusMetrics } from 'quorate/metrics'
-import { start } from '../command/run.ts'
+import { envOf, start } from '../command/run.ts'
 
 const unsupported = { code: 'ERR_QUORATE_FEATURE_UNSUPPORTED' }
 const exists = { code: 'ERR_QUORATE_ITEM_EXISTS' }
@@ -48,6 +48,9 @@ describe('a queue with peers of 0.10.0', function () {
     ]
     const listed = async (jobs) =>
       (await jobs.list()).map(({ state, id, value }) => `${state} ${id} ${value}`)
+
+    const command = (args, input?) =>
+      start({ ...envOf(peer), QUORATE_SECRET: secret }, args, input).done
 
     before(async () => {
       const options = optionsOf(warnings)
@@ -128,6 +131,14 @@ describe('a queue with peers of 0.10.0', function () {
       assert.deepEqual(await listed(theirs), ['waiting a a'])
     })
 
+    it('is saved in a format that 0.10.0 reads, and is not restored before the upgrade ends', async () => {
+      await open('saved')[0].put('a')
+      const { bytes, stdout } = await command(['backup', '-'])
+      assert.match(stdout, /^\{"format":"quorate-backup","version":1,.*queues\/saved\/items/s)
+      const { stderr } = await command(['restore', '-', '--replace'], bytes)
+      assert.match(stderr, /upgrade or remove old-1; nothing has changed/)
+    })
+
     it('waits with its worker and take, warns, and is a problem for doctor', async () => {
       const [mine, theirs] = open('unserved')
       await mine.put('a')
@@ -136,8 +147,7 @@ describe('a queue with peers of 0.10.0', function () {
         name: 'TimeoutError',
       })
       await until('it warns', () => warnings.some((text) => /unserved.*old-1/.test(text)))
-      const env = { QUORATE_CLUSTER: peer.inspect().cluster.name, QUORATE_SEEDS: peer.address }
-      const { code, stdout } = await start({ ...env, QUORATE_SECRET: secret }, ['doctor']).done
+      const { code, stdout } = await command(['doctor'])
       assert.notEqual(code, 0)
       assert.match(
         stdout,
