@@ -165,7 +165,8 @@ describe('quorate backup and restore', function () {
     const worker = target.process(({ value, attempt }) => seen.push(`${value} ${attempt}`))
     await untilCounts(target, { waiting: 0, delayed: 1, active: 0, failed: 0 })
     await worker.stop()
-    assert.deepEqual(seen, ['taken 1', 'active 2', 'waiting 1', 'new 1', 'failed 1'])
+    // An item that was cut off goes first, as after a crash.
+    assert.deepEqual(seen, ['active 2', 'taken 1', 'waiting 1', 'new 1', 'failed 1'])
     assert.equal(await target.remove('delayed'), true)
   })
 

@@ -80,6 +80,8 @@ function addSaved(queue: Queue, saved: SavedItem): void {
   const { at, isIdGenerated, attempts, takes, crashes, error, isFailed } = saved
   const item = newItem(saved, queue.nextNumber())
   const hasBegun = attempts + takes > 0 && !isFailed
+  // It is a suspect at once, as after the crash itself. Otherwise the next item would overtake it.
+  const hasCrashed = crashes > 0 && !saved.isDelayed
   queue.change(undefined, {
     ...item,
     state: isFailed ? 'failed' : item.state,
@@ -91,7 +93,7 @@ function addSaved(queue: Queue, saved: SavedItem): void {
     suspicion: crashes,
     error,
     isTried: hasBegun || isFailed,
-    keepsPlace: hasBegun && saved.group !== undefined && !queue.isOfScheduler,
+    keepsPlace: hasBegun && (hasCrashed || (saved.group !== undefined && !queue.isOfScheduler)),
   })
 }
 
