@@ -28,7 +28,6 @@ const perCopy = {
   'packages/recipes/src/queue/consumer/about.ts decoded': 'a cache',
   'packages/recipes/src/queue/schedules/cron.ts knownZones': 'a cache',
   'packages/recipes/src/queue/take/taker.ts takersOf': 'each copy is a consumer of its own',
-  'packages/recipes/src/queue/upgrade/gate.ts warned': 'each copy warns once',
   'packages/recipes/src/queue/upgrade/old-puts.ts lastNonce':
     'each copy counts from its own random start',
   'packages/recipes/src/rate-limiter/issuer.ts demands': 'each copy estimates its own calls',
