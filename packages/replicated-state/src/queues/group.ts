@@ -72,6 +72,14 @@ export class Group implements GroupRecord {
     return this.name === undefined ? 0 : Math.max(this.active, Math.min(this.blockers, 1))
   }
 
+  /** The highest priority in `line`. An item that keeps its place must not starve those behind it. */
+  get priority(): number | undefined {
+    const { first } = this.line
+    if (!first?.keepsPlace) return first?.priority
+    const [next = first] = this.line.from(this.line.countWhile((item) => item.keepsPlace))
+    return Math.max(first.priority, next.priority)
+  }
+
   /** The first log time at which `expire` changes something. */
   get wakeAt(): LogTime | undefined {
     if (this.unstamped > 0) return 0

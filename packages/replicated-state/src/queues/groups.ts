@@ -16,7 +16,7 @@ function isListedAsItIs(group: Group): boolean {
   return (
     group.listedTurn === group.turn &&
     group.listedLevel === group.level &&
-    group.listedPriority === group.line.first?.priority &&
+    group.listedPriority === group.priority &&
     group.listedWakeAt === group.wakeAt &&
     group.listedBytes === bytesOfGroup(group.name, group.recentStarts)
   )
@@ -95,7 +95,7 @@ export class Groups implements Iterable<Group> {
   #list(group: Group): void {
     const { level, wakeAt } = group
     group.listedLevel = level
-    group.listedPriority = group.line.first?.priority ?? 0
+    group.listedPriority = group.priority ?? 0
     group.listedTurn = group.turn
     group.listedWakeAt = wakeAt
     group.listedBytes = bytesOfGroup(group.name, group.recentStarts)

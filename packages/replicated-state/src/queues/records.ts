@@ -102,7 +102,7 @@ export interface Rate {
 /** What a group stores besides its items. The items without a group form one too, without a name. */
 export interface GroupRecord {
   readonly name: string | undefined
-  /** Among groups whose first items have the same priority, the lowest turn goes first. */
+  /** Among groups with the same priority, the lowest turn goes first. */
   readonly turn: number
   /** The rate of the last worker that had one, for as long as a start counts toward it. */
   readonly rate: Rate | undefined

@@ -63,6 +63,17 @@ describe('the rules of a queue', () => {
       assert.deepEqual(bench.claim(2, {}, { now: 100 }), ['g1'])
     })
 
+    for (const group of [undefined, 'g']) {
+      it(`does not starve a high priority behind a low one that has begun, in group ${group}`, () => {
+        bench.put(putOf('low', { group, priority: -1 }))
+        bench.claim(1)
+        bench.end('low', 'refund')
+        bench.end('low', 'release')
+        bench.put(putOf('other', { group: 'h' }), putOf('high', { group, priority: 1 }))
+        assert.deepEqual(bench.claim(3, { groupConcurrency: 2 }), ['low', 'high', 'other'])
+      })
+    }
+
     it('moves the cursors of watches with each revision', () => {
       const action = { type: 'put', puts: [putOf('x')], steps: [] }
       const batch = bench.apply(bench.entryOf({ type: 'queue', path, action }))

@@ -52,14 +52,15 @@ function nextItem(queue: ModelQueue, claim: Claim): Item | undefined {
     )
     const isInOrder = name !== undefined && claim.groupConcurrency === 1
     if ((isInOrder && isHeldUp) || !hasSlot(queue, name, claim)) return []
-    const [item] = items
+    const line = items
       .filter((one) => one.state === 'waiting' && !waitsAfterCrash(one))
       .sort((a, b) => a.position - b.position)
       .sort((a, b) => b.priority - a.priority)
       .sort((a, b) => Number(b.keepsPlace) - Number(a.keepsPlace))
-    return item === undefined ? [] : [{ item, turn }]
+    const priority = Math.max(...line.map((one) => one.priority))
+    return line.slice(0, 1).map((item) => ({ item, turn, priority }))
   })
-  return firsts.sort((a, b) => b.item.priority - a.item.priority || a.turn - b.turn)[0]?.item
+  return firsts.sort((a, b) => b.priority - a.priority || a.turn - b.turn)[0]?.item
 }
 
 /** The texts take space in the store, so they are part of the model. */
