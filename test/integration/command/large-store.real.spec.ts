@@ -129,7 +129,8 @@ describe('The command, with a store that takes long to copy', function () {
     const script = 'echo token $QUORATE_FENCING_TOKEN >&2; sleep 60'
     const waiter = start(envOf(peer), ['lock', 'cron', '--', 'sh', '-c', script])
     await until('the command waits', async () => (await named.queue()).length === 2, 60_000)
-    await (await leaderOf(peers)).transferLeadership()
+    const leader = await leaderOf(peers)
+    await leader.transferLeadership(peers.find((one) => one !== leader).id)
     await held.release()
     await waiter.prints(/token \d+/)
     await named.forceRelease()
