@@ -33,13 +33,8 @@ export class LatestChange {
 
   /** The voter set before this one; empty if there is none or it was compacted. */
   #votersBefore(voters: readonly PeerId[]): readonly PeerId[] {
-    const { log } = this.#parts.state
-    for (let index = log.last.index; index >= log.first; index--) {
-      const entry = log.entry(index)
-      const listed = entry?.type === 'configuration' ? entry.configuration.voters : undefined
-      if (listed !== undefined && listed.join() !== voters.join()) return listed
-    }
-    return []
+    const { voterSets } = this.#parts.state.log
+    return voterSets.findLast((listed) => listed.join() !== voters.join()) ?? []
   }
 
   #tagsOf(peer: PeerId): Tags | undefined {

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Replica } from '@quorate/replicated-state'
 import { createPeer } from '../../src/index.ts'
+import { internalsOf } from '../../src/internal.ts'
 
 const keys = 60_000
 const tree = Object.getPrototypeOf(new Replica().tree)
@@ -31,6 +32,26 @@ describe('a restart with many keys', () => {
     storage = mkdtempSync(join(tmpdir(), 'quorate-load-'))
   })
   afterEach(() => rmSync(storage, { recursive: true, force: true }))
+
+  it('does not search the whole log for the former voters', async () => {
+    const options = { cluster: `load-${process.pid}`, discovery: { lan: false }, storage }
+    const start = () => createPeer({ ...options, bootstrap: { expect: 1 } })
+    {
+      await using first = await start()
+      await Promise.all(Array.from({ length: 1_000 }, () => first.state.text.set('/key', '')))
+    }
+    await using peer = await start()
+    const { log } = internalsOf(peer).nodes.view.state
+    const { entry } = log
+    let lowest = Number.POSITIVE_INFINITY
+    log.entry = (index) => {
+      if (log.configurationIndex < index && peer.inspect().role === 'follower')
+        lowest = Math.min(lowest, index)
+      return entry.call(log, index)
+    }
+    await peer.ready()
+    assert.ok(lowest > 900, `it read entry ${lowest} before the election`)
+  })
 
   for (const source of ['the log', 'a snapshot']) {
     it(`lets the event loop run while it loads them from ${source}`, async () => {

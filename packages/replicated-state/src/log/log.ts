@@ -61,6 +61,12 @@ export class Log {
     return this.#configurations.at(-2)?.configuration.voters
   }
 
+  /** The voters of each configuration entry that the log still holds. It decodes no entry. */
+  get voterSets(): readonly (readonly PeerId[])[] {
+    const held = this.#configurations.filter(({ index }) => index >= this.first)
+    return held.map(({ configuration }) => configuration.voters)
+  }
+
   /** The index of the last forced recovery; 0 if there was none or it is below the base. */
   get begunAt(): number {
     const last = this.#configurations.at(-1)
