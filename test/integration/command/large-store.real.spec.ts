@@ -141,7 +141,7 @@ describe('The command, with a store that takes long to copy', function () {
   })
 
   it('shows the progress of a copy on stderr', async () => {
-    const release = start(envOf(peer), ['locks', 'release', 'cron', '--yes'])
+    const release = start(envOf(peer), ['release', 'cron'])
     await release.prints(/Copying the store: \d+ of \d+ log entries \(\d+%\)\n/)
     isHeldBack = false
     assert.equal((await release.done).code, 4)
