@@ -7,7 +7,7 @@ updates:
     schedule:
       interval: weekly
     groups:
-      # These share interfaces, and some are patched: see docs/explanation/transports.md.
+      # These share interfaces, and some are patched: see packages/runtime/README.md.
       libp2p:
         patterns: [libp2p, "@libp2p/*", "@chainsafe/*", "@multiformats/*"]
       protons:

@@ -1,7 +1,7 @@
 /**
  * Peers that are reached through ports that a gateway publishes, as for containers. The gateway
  * refuses connections when they are gone, and may do so while they run. No peer may take that for a
- * crash (docs/reference/guarantees.md), although the gateway is in the same subnet as the others.
+ * crash (docs/explanation/crash-evidence.md), although the gateway is in the same subnet as the others.
  */
 import assert from 'node:assert/strict'
 import { transport } from '@quorate/test-support/each-transport'

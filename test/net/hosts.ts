@@ -24,7 +24,7 @@ export const longMs = 60_000
 export const replacedMs = 3_000
 
 /**
- * A suspicion lasts at least 2 s (docs/reference/guarantees.md). An earlier death means crash
+ * A suspicion lasts at least 2 s (docs/explanation/membership.md). An earlier death means crash
  * evidence.
  */
 export const minSuspicionMs = 2_000

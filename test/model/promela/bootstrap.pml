@@ -1,6 +1,6 @@
 /*
  * A model of `bootstrap: 'auto'`. The numbered rules are in docs/explanation/automatic-bootstrap.md,
- * and docs/explanation/testing.md says what the model leaves out.
+ * and test/README.md says what the model leaves out.
  *
  * Time passes in ticks. Between two ticks, any events may happen that the configuration still allows.
  * In a tick, every running replica reads the list, takes a census and applies the rules. Then every

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict'
 import { readdirSync } from 'node:fs'
 import { neverCalled } from '@quorate/tools/packaging/trimmed-libraries'
-import { codeSpans, read, section, tableRows } from './markdown.ts'
+import { codeSpans, read, section, tableRows, withoutCodeBlocks } from './markdown.ts'
 
-const page = read('docs/explanation/transports.md')
+const page = withoutCodeBlocks(read('packages/runtime/README.md'))
 
 describe('the page about patched libraries', () => {
   it('names every patch and every stub', () => {

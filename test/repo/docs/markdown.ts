@@ -22,6 +22,11 @@ export function readAll(pattern: string | string[]): string {
   return paths.map(read).join('\n')
 }
 
+/** The words of a file, as `wc -w` counts them. */
+export function wordsOf(path: string): string[] {
+  return read(path).trim().split(/\s+/)
+}
+
 export function withoutCodeBlocks(text: string): string {
   return text.replaceAll(/^```[\s\S]*?^```$/gm, '')
 }

@@ -1,16 +1,12 @@
 import assert from 'node:assert/strict'
 import { posix } from 'node:path'
-import { pages, read, section } from './markdown.ts'
+import { pages, read, section, wordsOf } from './markdown.ts'
 import { path } from './path.ts'
 import { blocksOf } from './terminals.ts'
 
 function linkedFrom(page, text) {
   const targets = [...text.matchAll(/\]\(([^)#]+)/g)]
   return targets.map(([, target]) => posix.join(posix.dirname(page), target))
-}
-
-function wordsOf(page) {
-  return read(page).trim().split(/\s+/)
 }
 
 describe('the path from the README to production', () => {
@@ -30,9 +26,9 @@ describe('the path from the README to production', () => {
     assert.deepEqual(next, path.slice(1))
   })
 
-  it('has at most 5,000 words', () => {
+  it('has at most 4,700 words', () => {
     const words = path.flatMap(wordsOf)
-    assert.ok(words.length <= 5_000, `${words.length} words; move special cases to the reference`)
+    assert.ok(words.length <= 4_700, `${words.length} words; move special cases to the reference`)
   })
 
   it('has a checklist of at most twelve items, on a page of at most 500 words', () => {

@@ -45,9 +45,8 @@ describe('tidy: layout', () => {
 
   for (const [name, layers] of Object.entries(shownOrders)) {
     it(`the ${name}'s README shows its order`, () => {
-      const firstCells = readFileSync(`packages/${name}/README.md`, 'utf8').match(
-        /(?<=^\| )`[^|]+/gm,
-      )
+      const [map] = readFileSync(`packages/${name}/README.md`, 'utf8').split('\n## ')
+      const firstCells = map.match(/(?<=^\| )`[^|]+/gm)
       assert.deepEqual(firstCells.join('').match(/[\w.-]+/g), layers)
     })
   }

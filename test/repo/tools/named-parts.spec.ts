@@ -27,7 +27,7 @@ describe('the parts of --everything', () => {
     const lists = {
       '.github/workflows/ci.yml': /'\[("core".*)\]'/,
       '.ci/run': /parts of that:(.*?)--allow-skips/s,
-      'CONTRIBUTING.md': /^\| Part \|(.*?)\n\n/ms,
+      'packages/tools/README.md': /^\| Part \|(.*?)\n\n/ms,
     }
     for (const [file, pattern] of Object.entries(lists)) {
       const [, list] = pattern.exec(readFileSync(file, 'utf8').replaceAll('\r', ''))

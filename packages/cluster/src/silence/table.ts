@@ -1,6 +1,6 @@
 /**
  * Says what a silence means, and what to do about it. `Silence` computes the states. A test keeps
- * these rows equal to those in docs/explanation/transports.md, which gives the reasons.
+ * these rows equal to those in this package's README, which gives the reasons.
  */
 
 /**

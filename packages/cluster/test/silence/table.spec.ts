@@ -1,14 +1,14 @@
-/** The design page shows the tables that decide what a silence means. */
+/** The README shows the tables that decide what a silence means. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { linkTable, peerTable } from '../../src/silence/table.ts'
 
-const page = new URL('../../../../docs/explanation/transports.md', import.meta.url)
+const page = new URL('../../README.md', import.meta.url)
 const words = { true: 'yes', false: 'no', cutOff: 'cut off' }
 
 describe('the states of a silence', () => {
-  it('have the same rules in the design page as in the code, in the same order', () => {
-    const [, section] = readFileSync(page, 'utf8').split(/^## After a silence|^## Frames/m)
+  it('have the same rules in the README as in the code, in the same order', () => {
+    const [, section] = readFileSync(page, 'utf8').split(/^### After a silence|^### Copies/m)
     const shown = section
       .match(/^\| (?!State|---).*\|/gm)
       .map((row) => row.toLowerCase().slice(2, -2).split(' | '))

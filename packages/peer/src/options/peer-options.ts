@@ -337,7 +337,8 @@ export interface PeerOptions {
    * an uncaught exception or an unhandled rejection. It needs no crash evidence. The usual timeouts
    * apply while a child process runs, and with `worker` or QUIC also while a file request or a thread
    * may be pending. Requests in flight, background commands and the writes of a very slow exit need a
-   * fencing token. Unsafe behind a service mesh or proxy. See "Exit notices" in docs/reference/guarantees.md.
+   * fencing token. Unsafe behind a service mesh or proxy.
+   * See "Exit notices" in docs/explanation/crash-evidence.md.
    * @default false
    */
   readonly releaseOnExit?: boolean | undefined

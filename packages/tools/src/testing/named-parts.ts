@@ -1,6 +1,6 @@
 /**
  * The parts of `.ci/run --everything`. Each must take less than 45 minutes on two cores.
- * `.ci/install-programs` lists their programs, and CONTRIBUTING.md says when to run which.
+ * `.ci/install-programs` lists their programs, and this package's README says when to run which.
  */
 import { type Job, matchesAny } from './jobs.ts'
 import { kindOf } from './kinds.ts'

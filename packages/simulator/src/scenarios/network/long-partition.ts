@@ -8,7 +8,7 @@ import { has } from '../state/orphaned-keys.ts'
 
 const minuteMs = 60_000
 
-/** Forgotten members are retried at least every five minutes (docs/reference/guarantees.md). */
+/** Forgotten members are retried at least every five minutes (docs/explanation/membership.md). */
 const foundMs = 5 * minuteMs
 
 /**

@@ -1,0 +1,30 @@
+/** The manual stays short, and its pages for users avoid the design's units. */
+import assert from 'node:assert/strict'
+import { pages, read, wordsOf } from './markdown.ts'
+
+const manual = pages.filter((page) => page.startsWith('docs/'))
+
+describe('the length of the documentation', () => {
+  const limits = [
+    ['the manual', manual, 70_000, "tell each thing once, and move details to a package's README"],
+    ['the contract', ['docs/reference/guarantees.md'], 1_500, 'move mechanisms to a design page'],
+    ['the guide for contributors', ['CONTRIBUTING.md'], 1_500, 'move details beside their code'],
+  ]
+  for (const [name, files, limit, remedy] of limits) {
+    it(`is at most ${limit} words for ${name}`, () => {
+      const { length } = files.flatMap(wordsOf)
+      assert.ok(length > 0 && length <= limit, `${length} words; ${remedy}`)
+    })
+  }
+})
+
+describe('the pages outside the design', () => {
+  it('count in seconds, and name the safety period only in a link to its option', () => {
+    const defining = ['docs/reference/options.md', 'docs/reference/glossary.md']
+    const link = /\[[^\]]*\]\([^)]*#the-safety-period\)/g
+    const counting = ['README.md', ...manual]
+      .filter((page) => !page.startsWith('docs/explanation/') && !defining.includes(page))
+      .filter((page) => /safety\s+period/i.test(read(page).replaceAll(link, '')))
+    assert.deepEqual(counting, [])
+  })
+})
