@@ -70,7 +70,7 @@ export interface PeerOptions {
    * Whether proof that a process has ended replaces the timeouts, so that its locks move at once.
    *
    * With `auto`, each peer holds two silent connections to each voter, which only the end of its
-   * process closes in two different ways. A refusal on this machine counts too, once the system
+   * process closes in two different ways. A closed port on this machine counts, once the system
    * confirms it. `lifelines` does the same, and warns where those connections do not work.
    * @default 'auto'
    */
