@@ -37,7 +37,7 @@ export class Admission {
   /** Each function admits its call. */
   readonly #waiting = new Set<() => void>()
   /** A new iterator would have to skip all deleted members. */
-  readonly #oldest = this.#waiting.values()
+  #oldest = this.#waiting.values()
   #admitted = 0
   /** The most calls that may create their tickets at once, and the most that may be pending. */
   #slots = maxSlots
@@ -108,6 +108,8 @@ export class Admission {
         onAbort(signal, async () => {
           await paceAbort(signal)
           if (this.#waiting.delete(admit)) this.#onGivenUp(call)
+          // An iterator that rests keeps each former table of its set, and so the deleted calls.
+          this.#oldest = this.#waiting.values()
           reject(signal.reason)
         })
     })

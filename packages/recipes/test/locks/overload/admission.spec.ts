@@ -1,5 +1,7 @@
 /** A peer that gets more lock calls than the log can serve, each for another name. */
 import assert from 'node:assert/strict'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
 import type { Peer } from '@quorate/peer'
 import { lock } from '@quorate/recipes'
 import { Load } from './load.ts'
@@ -58,6 +60,29 @@ describe('a peer with too many lock calls', function () {
     caller.abort('mine')
     const reasons = (await load.done(accepted)).map(({ reason }) => reason)
     assert.deepEqual(new Set(reasons), new Set(['mine']))
+  })
+
+  it('keeps nothing of the calls that give up while others fill all slots', async () => {
+    setFlagsFromString('--expose-gc')
+    const collect: () => void = runInNewContext('gc')
+    load.cluster.isolate(load.cluster.members[load.peers.indexOf(peer)])
+    const patient = new AbortController()
+    const stuck = Promise.allSettled(times(256, () => fresh().acquire({ signal: patient.signal })))
+    const giveUp = async () => {
+      const callers = times(100, () => new AbortController())
+      const calls = callers.map(({ signal }) => fresh().acquire({ signal }))
+      const reasons = Promise.all(calls.map((call) => call.catch((reason) => new WeakRef(reason))))
+      for (const caller of callers) caller.abort({})
+      return await load.done(reasons)
+    }
+    const reasons = []
+    for (let round = 0; round < 10; round++) reasons.push(...(await giveUp()))
+    await load.cluster.run(1)
+    collect()
+    const kept = reasons.filter((reason) => reason.deref() !== undefined).length
+    patient.abort()
+    await load.done(stuck)
+    assert.ok(kept < 10, `${kept} calls are kept`)
   })
 
   it('takes an outage for no overload', async () => {
