@@ -70,7 +70,7 @@ export interface PeerOptions {
    * Whether proof that a process has ended replaces the timeouts, so that its locks move at once.
    *
    * With `auto`, each peer holds two silent connections to each voter, which only the end of its
-   * process closes in two different ways. A refusal on this machine counts too, once the system
+   * process closes in two different ways. A closed port on this machine counts, once the system
    * confirms it. `lifelines` does the same, and warns where those connections do not work.
    * @default 'auto'
    */
@@ -337,7 +337,8 @@ export interface PeerOptions {
    * an uncaught exception or an unhandled rejection. It needs no crash evidence. The usual timeouts
    * apply while a child process runs, and with `worker` or QUIC also while a file request or a thread
    * may be pending. Requests in flight, background commands and the writes of a very slow exit need a
-   * fencing token. Unsafe behind a service mesh or proxy. See "Exit notices" in docs/reference/guarantees.md.
+   * fencing token. Unsafe behind a service mesh or proxy.
+   * See "Exit notices" in docs/explanation/crash-evidence.md.
    * @default false
    */
   readonly releaseOnExit?: boolean | undefined
