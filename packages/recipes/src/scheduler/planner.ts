@@ -19,6 +19,7 @@ import { maxWaitMs, type ScheduleContext } from './context.ts'
 import type { History } from './history.ts'
 import { dueId, isPending, latestAttempt, putOf, requestedId, savedOf } from './items.ts'
 import { isInstant } from './keys.ts'
+import { readRecord } from './record.ts'
 import { rankOf } from './roster.ts'
 import { Update } from './update.ts'
 import { itemsOfOldRun, oldRunOf, oldSchedulers } from './upgrade.ts'
@@ -47,6 +48,8 @@ export class Planner {
   readonly #waiter: Waiter
   /** Since when this scheduler has been listed under this key, and so able to start a run on time. */
   #listed: { readonly key: string | undefined; readonly since: number }
+  /** The furthest that it has seen the record come. A restore may set the record back. */
+  #reached = 0
   /** The missed occurrences that are being caught up, under one rule. */
   #backlog: number[] = []
   /** Since when a change has been left to an elder scheduler. */
@@ -114,6 +117,8 @@ export class Planner {
       const earlier = this.#listed.key === undefined ? this.since : now
       this.#listed = { key, since: Math.min(now, Math.max(earlier, now - maxReplacementMs)) }
     }
+    const { last = 0 } = readRecord(this.#context)
+    this.#reached = Math.max(...[0, this.#reached, last].filter((at) => at <= now))
     if (queue.active > 0 || this.#colleagues.isRunning()) return never
     const update = new Update(this.#context)
     const outlook = await this.#plan(update, queue, rank === 0)
@@ -202,7 +207,7 @@ export class Planner {
     const gap = { last, now, catchUp, inForce: record.inForce, startedAt: startedAt() }
     // An occurrence is not missed if this scheduler was ready for it, even if it starts late.
     if (catchUp === 'none' && record.inForce === rule && !('once' in rule))
-      Object.assign(gap, { catchUp: 'last', last: Math.max(last, this.since) })
+      Object.assign(gap, { catchUp: 'last', last: Math.max(last, this.since, this.#reached) })
     this.#backlog = await overdue(rule, gap, () => pauseOn(peer.jobs.time, 0))
     return this.#backlog[0]
   }

@@ -52,6 +52,17 @@ describe('a scheduler with default options', function () {
     }
   }
 
+  it("and catchUp: 'none' repeats no run if a restore sets its record back", async () => {
+    await using t = await hourly(() => {}, { attempts: 1, catchUp: 'none' })
+    const [{ state }, path] = [t.peers[0], '/recipes/schedules/job']
+    await t.advanceTo(0.5)
+    const { value } = await state.get(path)
+    await t.advanceTo(1.5)
+    await state.set(path, value)
+    await t.advanceTo(2.5)
+    assert.deepEqual(t.runs, ['1/1', '2/1'])
+  })
+
   it('tries a failing run again only until the next occurrence is due', async () => {
     await using t = await hourly(fail, { backoffMs: 600_000 })
     await t.advanceTo(2.2)
