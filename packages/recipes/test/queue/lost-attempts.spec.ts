@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { queue } from '@quorate/recipes'
 import { SimulatedCluster } from '../support/cluster.ts'
-import { fails, manual, none, Queues } from '../support/queues.ts'
+import { fails, manual, none, Queues, withActions } from '../support/queues.ts'
 import { withSimulatedJobs } from '../support/simulated-jobs.ts'
 
 /** Starts the item `a` on peer 1. */
@@ -42,6 +42,43 @@ describe('an attempt that is lost with its session', function () {
       assert.doesNotMatch(q.warnings.join('\n'), /kept as failed|stalled for/)
     })
   }
+
+  it('is no crash if the handler throws when no leader is left to record that', async () => {
+    await using q = await Queues.start()
+    const { calls, handler } = manual()
+    await q.at(0).put('a')
+    q.at(1).process(handler, { maxCrashes: 1 })
+    const first = await q.cluster.until(() => calls[0])
+    q.cluster.partition(q.peer(0), q.peer(1), q.peer(2))
+    await q.cluster.until(() => q.cluster.peers.every(({ quorum }) => !quorum.isAvailable))
+    assert.equal(first.job.isHeld, true)
+    first.reject(new Error('boom'))
+    await q.cluster.until(() => q.cluster.peers.every(({ state }) => !state.session.isHeld))
+    q.cluster.heal()
+    await q.cluster.advance(10_000)
+    assert.equal(calls[1]?.job.attempt, 1)
+  })
+
+  it('causes no writes while its handler hangs in the only worker', async () => {
+    await using q = await Queues.start()
+    const { calls, handler } = manual()
+    let actions = 0
+    await q.at(0).put('a')
+    const peer = withActions(q.peer(1), (_, send) => ++actions && send())
+    queue(peer, 'jobs').text.process(handler)
+    const first = await q.cluster.until(() => calls[0])
+    q.cluster.partition(q.peer(1))
+    await q.untilCounts({ waiting: 1 })
+    q.cluster.heal()
+    await q.untilCounts({ active: 1 })
+    actions = 0
+    await q.cluster.advance(10_000)
+    assert.deepEqual([actions, calls.length], [0, 1])
+    q.at(2).process(handler)
+    ;(await q.cluster.until(() => calls[1])).resolve()
+    first.resolve()
+    await q.untilCounts(none)
+  })
 
   it('is refunded after the other workers have given the item up', async () => {
     await using q = await Queues.start()

@@ -116,6 +116,8 @@ export class ItemRunner<T> {
           unrecorded,
           {},
         )
+      // The queue has counted a crash in place of the failure.
+      if (!isRecorded && end.outcome === 'failed') this.#refundIfOutage(held)
     }
     if (role === undefined) this.#reporter.publish(end, end.cause === 'timeout')
   }

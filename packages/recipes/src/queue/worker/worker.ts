@@ -140,7 +140,7 @@ export class Worker<T> implements ConsumerOwner {
     const { item } = held
     if (this.closing.aborted) return this.#consumer.undo(item)
     const earlier = this.#running.get(item.number)
-    if (earlier !== undefined) return void this.#undoAfter(earlier, item)
+    if (earlier !== undefined) return void this.#undoAfter(earlier, held)
     const before = item.suspicion > 0 && { ...item, attempts: item.attempts - 1 }
     const isLastChance = before && attemptsLeft(before, settings) === 1
     let hasSlot = true
@@ -171,13 +171,17 @@ export class Worker<T> implements ConsumerOwner {
 
   /**
    * The item's earlier attempt has not ended in this worker. It may have lost the item in an outage, and
-   * hang, so another worker gets its chance soon.
+   * hang, so another consumer gets its chance soon. Without one, the item would only come back.
    */
-  async #undoAfter(earlier: Promise<void>, item: Item): Promise<void> {
-    const waiter = new Waiter({ time: this.#definition.peer.jobs.time, signal: this.closing })
+  async #undoAfter(earlier: Promise<void>, held: HeldItem): Promise<void> {
+    const { peer, path } = this.#definition
+    const waiter = new Waiter({ time: peer.jobs.time, signal: this.closing, isContinuous: true })
     void earlier.then(waiter.wake)
-    await waiter.wait({ afterMs: policies.queue.graceMs })
-    this.#consumer.undo(item)
+    while (await waiter.wait({ afterMs: policies.queue.graceMs })) {
+      const isAlone = portOf(peer).get(path)?.consumers.size === 1
+      if (!isAlone || !held.isHeld || !this.#running.has(held.item.number)) break
+    }
+    this.#consumer.undo(held.item)
   }
 
   readonly onStep = (): void => {
