@@ -72,6 +72,8 @@ function correct(queue: Queue, item: Item, ending: Ending, reporter: Reporter): 
   // Under the same claim, only an item that no consumer holds has been counted as crashed.
   const isLost = item.claim > ending.claim || (item.claim === ending.claim && !item.holder)
   if (ending.type !== 'refund' || !isLost) return 'missing'
+  // The only attempt of this occurrence has a later claim, so the refund is for an earlier occurrence.
+  if (item.at !== undefined && item.attempts === 1 && item.claim > ending.claim) return 'missing'
   const refunded = { ...item, suspicion: item.suspicion - 1 }
   if (item.crashes > 0) {
     const attempts = Math.max(Number(item.isCounted), item.attempts - 1)

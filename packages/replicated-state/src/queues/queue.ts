@@ -134,10 +134,10 @@ export class Queue {
     return ++this.#totals.sequence
   }
 
-  /** An id that no item has. */
+  /** An id that no item has. A later put of it would replace the item, so it has our own prefix. */
   generateId(number = this.nextNumber()): string {
-    let id = `item-${number}`
-    while (this.ids.has(id)) id = `item-${this.nextNumber()}`
+    let id = `quorate-${number}`
+    while (this.ids.has(id)) id = `quorate-${this.nextNumber()}`
     return id
   }
 

@@ -123,7 +123,9 @@ function start(queue: Queue, item: Item, claim: Claim, { holder, now, revision }
   const group = queue.groups.get(item.group) as Group
   const isCounted = claim.limits !== undefined
   group.turn = queue.nextNumber()
-  if (group.name !== undefined) group.rate = claim.rate ?? group.rate
+  // A start without a rate does not count, or a busy group would keep a dropped rate for ever.
+  const isStarting = group.name !== undefined && claim.rate !== undefined
+  if (isStarting) group.rate = claim.rate
   queue.change(item, {
     ...item,
     state: 'active',
@@ -135,6 +137,6 @@ function start(queue: Queue, item: Item, claim: Claim, { holder, now, revision }
     claim: revision,
     holder,
     isCounted,
-    isStarting: group.rate !== undefined,
+    isStarting,
   })
 }

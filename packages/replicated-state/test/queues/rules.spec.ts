@@ -156,6 +156,14 @@ describe('the rules of a queue', () => {
       assert.deepEqual(bench.claim(5), ['x', undefined])
     })
 
+    it('generates no id that an application is likely to put', () => {
+      bench.put(putOf())
+      const { claimed, revision: claim } = bench.act(workOf({ claim: claimOf(1) }))
+      bench.act(workOf({ endings: [{ type: 'fail', item: claimed[0], claim, error: 'e' }] }))
+      for (let i = 0; i < 20; i++) bench.put(putOf(`${i}`), putOf(`item-${i}`), putOf(`job-${i}`))
+      assert.equal(bench.queue.failed.size, 1)
+    })
+
     it('counts only items that have not failed toward the capacity', () => {
       const put = (id) =>
         bench.act({ type: 'put', puts: [putOf(id)], capacity: 1, steps: [] }).codes[0]
@@ -195,6 +203,17 @@ describe('the rules of a queue', () => {
       bench.end('g1', 'complete')
       bench.put(...inGroup('g', 'g2'))
       assert.deepEqual([claimAt(1_500), claimAt(1_501)], [[], ['g2']])
+    })
+
+    it('forget a rate one window after the workers have dropped it, although they stay busy', () => {
+      bench.put(...inGroup('g', ...Array.from({ length: 20 }, (_, i) => `g${i}`)))
+      const runAt = (time, rate) => {
+        bench.time = time
+        return bench.claim(1, { rate }).map((id) => bench.end(id, 'complete')).length
+      }
+      for (const time of [0, 500]) runAt(time, { count: 2, perMs: 1_000 })
+      const starts = [900, 1_100, 1_600, 1_601, 1_602].map((time) => runAt(time, undefined))
+      assert.deepEqual(starts, [0, 1, 1, 1, 1])
     })
   })
 
@@ -256,6 +275,20 @@ describe('the rules of a queue', () => {
         [bench.claim(9), occur(due(300)), bench.item('s').at],
         [['s'], 'ignored', 200],
       )
+    })
+
+    it('give an occurrence no second run for the late refund of an earlier one', () => {
+      const limits = { attempts: 1, maxCrashes: 3 }
+      set()
+      occur(due(100))
+      bench.claim(1, { limits })
+      const refund = bench.endingOf('s', 'refund')
+      bench.restart('a')
+      occur(due(200))
+      assert.deepEqual(admitted('s', { limits }), ['s'])
+      bench.restart('a')
+      bench.act(workOf({ endings: [refund] }))
+      assert.deepEqual([admitted('s', { limits }), bench.item('s').state], [[], 'failed'])
     })
 
     it('let a running job finish after a deletion, and keep only a failed item', () => {

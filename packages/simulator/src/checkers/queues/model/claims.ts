@@ -75,9 +75,10 @@ function reasonToFail(item: Item, { limits }: Claim): string | undefined {
 function begin(queue: ModelQueue, item: Item, { limits, rate }: Claim, caller: Caller): void {
   const group = queue.groups.get(item.group) as ModelGroup
   group.turn = queue.draw()
-  if (rate !== undefined && item.group !== undefined) group.rate = rate
+  const isStarting = rate !== undefined && item.group !== undefined
+  if (isStarting) group.rate = rate
   const used = limits ? { attempts: item.attempts + 1, isCounted: true } : { takes: item.takes + 1 }
   const hold = { holder: caller.consumer, claim: caller.revision, time: caller.now }
-  const flags = { keepsPlace: true, isTried: true, isStarting: group.rate !== undefined }
+  const flags = { keepsPlace: true, isTried: true, isStarting }
   queue.swap(item, { ...item, ...used, ...hold, ...flags, state: 'active' })
 }

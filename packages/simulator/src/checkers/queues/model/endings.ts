@@ -35,7 +35,7 @@ export function giveBack(queue: ModelQueue, item: Item): void {
 /** The workload's own ids never look like generated ones. */
 export function asFailed(queue: ModelQueue, item: Item, error: string, time: number): Item {
   const position = queue.draw()
-  const name = item.id === undefined && { id: `item-${position}`, isIdGenerated: true }
+  const name = item.id === undefined && { id: `quorate-${position}`, isIdGenerated: true }
   const flags = { keepsPlace: false, isTried: true }
   return { ...item, ...notHeld, ...name, ...flags, state: 'failed', position, error, time }
 }
@@ -78,6 +78,7 @@ function afterLateReport(
   if (ending.type === 'explain' && isUnclaimedSince)
     return { ...item, error: errorOf(ending, caller) }
   if (ending.type !== 'refund' || !(isUnclaimedSince || item.claim > ending.claim)) return undefined
+  if (item.at !== undefined && item.attempts === 1 && !isUnclaimedSince) return undefined
   const cleared = { ...item, suspicion: item.suspicion - 1 }
   if (item.crashes === 0) return cleared
   const attempts = item.attempts > (item.isCounted ? 1 : 0) ? item.attempts - 1 : item.attempts
