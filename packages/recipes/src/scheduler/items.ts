@@ -15,15 +15,8 @@ export function putOf(id: string, at: number | undefined, now: number): Put {
 
 /** The put as an item that has not been tried, for an import. */
 export function savedOf(put: Put): SavedItem {
-  const counts = { attempts: 0, takes: 0, crashes: 0 }
-  return {
-    ...put,
-    ...counts,
-    isFailed: false,
-    isIdGenerated: false,
-    at: undefined,
-    error: undefined,
-  }
+  const unused = { attempts: 0, takes: 0, crashes: 0, error: undefined }
+  return { ...put, ...unused, isFailed: false, isIdGenerated: false, at: undefined }
 }
 
 /** When the item's run was due or requested. Undefined if it has been cancelled. */

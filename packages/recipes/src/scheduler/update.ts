@@ -3,7 +3,7 @@
  * are as this replica had them when it was made. So of two schedulers that decide the same, one fails.
  */
 import type { Json } from '@quorate/peer'
-import type { QueueAction, SavedItem } from '@quorate/peer/stateless'
+import { importOf, type QueueAction, type SavedItem } from '@quorate/peer/stateless'
 import { encodeJson } from '../keys/json.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { portOf } from '../queue/address.ts'
@@ -118,7 +118,7 @@ export class Update {
   }
 
   importItems(items: readonly SavedItem[]): void {
-    this.#action = { type: 'import', items, steps: [], isPaused: false, schedules: [] }
+    this.#action = importOf({ items })
   }
 
   delete(path: string): void {

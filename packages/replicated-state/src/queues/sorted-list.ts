@@ -1,23 +1,12 @@
 const maxBlockLength = 256
 
-/** What readers may do with a sorted list. They must not keep an iterator across a change. */
-export interface Sorted<T> extends Iterable<T> {
-  readonly size: number
-  readonly first: T | undefined
-  reversed: () => Generator<T, undefined, undefined>
-  /** Counts the leading members that pass the test. No member that passes may follow one that fails. */
-  countWhile: (passes: (member: T) => boolean) => number
-  /** Yields the members from this position on. */
-  from: (start: number) => Generator<T, undefined, undefined>
-}
-
 /**
  * A sorted list in blocks of bounded size, so that a change moves only one block's members. No two
  * members may compare as equal, and a member's order must not change while it is listed.
  *
- * Invariant: no block is empty.
+ * Keep no iterator across a change. Invariant: no block is empty.
  */
-export class SortedList<T> implements Sorted<T> {
+export class SortedList<T> implements Iterable<T> {
   readonly #compare: (a: T, b: T) => number
   #blocks: T[][] = []
   #size = 0
@@ -50,6 +39,7 @@ export class SortedList<T> implements Sorted<T> {
     for (const block of this.#blocks.toReversed()) yield* block.toReversed()
   }
 
+  /** Counts the leading members that pass the test. No member that passes may follow one that fails. */
   countWhile(passes: (member: T) => boolean): number {
     let count = 0
     for (const block of this.#blocks) {
