@@ -89,8 +89,8 @@ export class WaitQueue {
       this.#awaitedFolders = folders
       signal?.throwIfAborted()
       const line = callLineOf(peer, `${mode}/${this.#rule.permits}${folders.join('\n')}`)
-      const granted = line.join(waiting, (signal) =>
-        this.#queueUp({ folders, mode, signal }, onQueued),
+      const granted = line.join(waiting, (signal, onWritten) =>
+        this.#queueUp({ folders, mode, signal }, [onQueued, onWritten]),
       )
       if (line.isBacklogged) onQueued()
       const ticket = await granted
@@ -102,7 +102,7 @@ export class WaitQueue {
     }
   }
 
-  async #queueUp(call: Call, onQueued: () => void): Promise<Grant> {
+  async #queueUp(call: Call, onQueued: readonly (() => void)[]): Promise<Grant> {
     const enqueue = async () => {
       try {
         const ticket = await this.#enqueue(call)
@@ -110,7 +110,7 @@ export class WaitQueue {
         await untilSlice(this.#peer.jobs.time)
         return ticket
       } finally {
-        onQueued()
+        for (const tell of onQueued) tell()
       }
     }
     for (;;) {

@@ -24,7 +24,7 @@ export interface Grant {
 }
 
 /** Takes a ticket and waits for its grant. If `signal` aborts, rejects and leaves no key. */
-type QueueUp = (signal: AbortSignal) => Promise<Grant>
+type QueueUp = (signal: AbortSignal, onQueued: () => void) => Promise<Grant>
 
 interface Member extends PromiseWithResolvers<Ticket> {
   readonly call: WaitingCall
@@ -47,6 +47,9 @@ interface Place {
 /** This many more tickets must be wasted than the grants make up for, at four grants each. */
 const strainOfOverload = 8
 
+/** The calls that wait here have passed the admission, so it cannot spread out their tickets. */
+const maxUnwritten = 512
+
 /** No caller sees this reason. Without one, each abort would create an error. */
 const leftOver = 'no call needs the ticket'
 
@@ -63,6 +66,8 @@ export function callLineOf(peer: RecipePeer, key: string): CallLine {
 export class CallLine {
   readonly #peer: RecipePeer
   readonly #onEmpty: () => void
+  /** The places whose ticket is not in the log yet. */
+  readonly #unwritten = new Set<Place>()
   #first: Member | undefined
   #last: Member | undefined
   /** The first call without a place. No later call has one. */
@@ -113,6 +118,7 @@ export class CallLine {
   #fill(): void {
     for (let owner = this.#unplaced; owner !== undefined; owner = this.#unplaced) {
       if (this.#places >= this.#maxPlaces && owner.call.mayGiveUp) return
+      if (this.#unwritten.size >= maxUnwritten) return
       this.#unplaced = owner.next
       this.#places++
       void this.#queueUp(owner)
@@ -123,8 +129,10 @@ export class CallLine {
     const controller = new AbortController()
     const place: Place = { controller, lastHeir: this.#lastNumber, owner: first }
     first.place = place
+    this.#unwritten.add(place)
+    const onQueued = () => this.#unwritten.delete(place) && this.#fill()
     try {
-      const { ticket, hasWaited } = await first.queueUp(controller.signal)
+      const { ticket, hasWaited } = await first.queueUp(controller.signal, onQueued)
       const { owner } = place
       if (owner === undefined || owner.call.signal?.aborted) ticket.abandon()
       else owner.resolve(ticket)

@@ -126,6 +126,22 @@ describe('an overloaded lock', function () {
     assert.deepEqual(order, [-1, ...times(70, (i) => i)])
   })
 
+  it('lets a release overtake a burst that has waited behind a call without a ticket', async () => {
+    const [peer, other] = load.peers
+    await load.done(stock(other).acquire())
+    const unrelated = await load.done(lock(peer, 'unrelated').acquire())
+    const runs = [stock(peer).run(assert.fail, { waitMs: 20_000 })]
+    await load.done(Promise.allSettled(times(50, () => timed(stock)(peer, assert.fail))))
+    const front = timed(stock)(peer, assert.fail)
+    runs.push(...times(2_000, () => stock(peer).run(assert.fail)))
+    const ended = Promise.allSettled(runs)
+    const tickets = () => peer.state.local.children('/recipes/locks/stock', { limit: 0 }).count
+    await load.done(front.catch(() => load.delay(1)).then(() => unrelated.release()))
+    assert.ok(tickets() < 1_100, `${tickets()} tickets came first`)
+    await load.cluster.until('each call has a ticket', () => tickets() === 2_002)
+    await load.done(Promise.all([peer.drain(), ended]))
+  })
+
   it('has one holder, rising tokens and no key left when a flooded peer loses its session', async () => {
     const [holders, tokens] = [new Set(), []]
     const call = (peer, work) =>
