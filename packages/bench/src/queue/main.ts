@@ -65,7 +65,13 @@ class Group {
   }
 
   /** Jobs a second. A single worker of Quorate runs on a follower, which is the slower place. */
-  async rate({ workers, concurrency, waiting, delayed, groups }: Omit<Load, 'title'>): Promise<number> {
+  async rate({
+    workers,
+    concurrency,
+    waiting,
+    delayed,
+    groups,
+  }: Omit<Load, 'title'>): Promise<number> {
     const roles = await Promise.all(this.#processes.map((one) => one.ask({ type: 'role' }, 'role')))
     const followers = this.#processes.filter((_, i) => !roles[i]?.isLeader)
     const producer = followers[1] as Process
@@ -133,7 +139,8 @@ async function rates(
 ): Promise<string[][]> {
   const groups: Group[] = []
   for (const system of systems) groups.push(await Group.start(await system()))
-  for (const group of groups) await group.rate({ ...(rows[0] as Load), concurrency: 50, workers: 3 })
+  for (const group of groups)
+    await group.rate({ ...(rows[0] as Load), concurrency: 50, workers: 3 })
   const table: string[][] = []
   for (const load of rows) {
     for (const group of groups)
@@ -161,7 +168,8 @@ async function putTable(): Promise<string> {
   const costs = { 1: [] as number[], 3: [] as number[] }
   // Each process has a turn as the only producer, because the leader's puts are faster.
   for (let i = 0; i < 3 * repetitions; i++)
-    for (const peers of [1, 3] as const) costs[peers].push(await group.msPerPut('cost', peers, i % 3))
+    for (const peers of [1, 3] as const)
+      costs[peers].push(await group.msPerPut('cost', peers, i % 3))
   const [one, three] = [median(costs[1]), median(costs[3])]
   await group.kill()
   const medians = samples.map(median)

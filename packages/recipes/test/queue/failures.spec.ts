@@ -140,7 +140,10 @@ describe('failed items', function () {
     const worker = q.at(0).process(fails, { attempts: 1, concurrency: 1_000 })
     await q.untilCounts({ failed: 1_050 })
     await worker.stop()
-    assert.deepEqual([(await q.at(0).failed()).length, (await q.at(0).list()).length], [1_050, 1_050])
+    assert.deepEqual(
+      [(await q.at(0).failed()).length, (await q.at(0).list()).length],
+      [1_050, 1_050],
+    )
     // The first request is a read.
     const signals = [undefined, undefined, AbortSignal.abort(new Error('too late'))]
     const retrying = retryFailedItems(q.peer(0), 'jobs', {}, (request) =>
@@ -161,7 +164,10 @@ describe('failed items', function () {
     const retried = await Promise.all([...numbers(100), '0'].map((id) => q.at(0).retry(id)))
     assert.deepEqual(retried, [...Array(100).fill(true), false])
     const items = await Promise.all(numbers(100).map(() => q.at(0).take()))
-    assert.deepEqual(items.map(({ value }) => value), numbers(100))
+    assert.deepEqual(
+      items.map(({ value }) => value),
+      numbers(100),
+    )
     await Promise.all(items.map((item) => item.done()))
     assert.equal(state.cursor.revision - before, 3)
   })

@@ -19,7 +19,10 @@ class Work {
 
   constructor(seed: number, through?: (peer: Peer) => Peer) {
     const application = async (started: ApplicationRun) => {
-      const run = { ...started, peer: withSimulatedJobs(started.peer, started.run, this.troubles.cluster) }
+      const run = {
+        ...started,
+        peer: withSimulatedJobs(started.peer, started.run, this.troubles.cluster),
+      }
       const options = { concurrency: 3, backoffMs: () => 200, maxCrashes: 20, group: { rate } }
       queue(run.peer, 'work').json.process((job) => this.#handle(run, job), options)
       await this.#produce(run)
@@ -71,7 +74,8 @@ class Work {
     state.last = value
     const windowMs = cluster.world.now - (state.starts.at(-rate.count) ?? Number.NEGATIVE_INFINITY)
     // The simulated clocks drift.
-    if (windowMs < 0.98 * rate.perMs) problems.add(`the group ${group} exceeds its rate: ${windowMs}`)
+    if (windowMs < 0.98 * rate.perMs)
+      problems.add(`the group ${group} exceeds its rate: ${windowMs}`)
     if (windowMs < 1.1 * rate.perMs) this.seen.atRate++
     state.starts.push(cluster.world.now)
     if (job.attempt > 1) this.seen.repeated++
@@ -106,9 +110,14 @@ describe('the groups of a queue in the simulated world', function () {
   it('a claim that ignores the limits of its group is noticed', async () => {
     const through = (peer: Peer) =>
       withActions(peer, (action, send) =>
-        send(action.claim ? { ...action, claim: { ...action.claim, groupConcurrency: 4, rate: undefined } } : action),
+        send(
+          action.claim
+            ? { ...action, claim: { ...action.claim, groupConcurrency: 4, rate: undefined } }
+            : action,
+        ),
       )
     const found = (await new Work(1, through).run()).join('\n')
-    for (const words of [/two active items/, /out of order/, /exceeds its rate/]) assert.match(found, words)
+    for (const words of [/two active items/, /out of order/, /exceeds its rate/])
+      assert.match(found, words)
   })
 })

@@ -34,7 +34,8 @@ describe('the groups of a queue', function () {
       await using q = await Queues.start()
       await putAll(q, 'a1 a2 a3 a4 a5 a6 a7 -1 -2 -3')
       const { calls, handler } = manual()
-      for (const i of [0, 1, 2]) q.at(i).process(handler, { concurrency: 2, group: { concurrency } })
+      for (const i of [0, 1, 2])
+        q.at(i).process(handler, { concurrency: 2, group: { concurrency } })
       const active = (concurrency ?? 1) + 3
       await q.cluster.advance(1_000)
       assert.deepEqual(await q.at(0).counts(), { ...none, waiting: 10 - active, active })
@@ -131,7 +132,10 @@ describe('the groups of a queue', function () {
       if (!empties) assert.deepEqual([starts.a.length, reasonsOf(q)], [3, ['a rate']])
       for (let i = 0; i < 12; i++) await q.cluster.until(() => starts.a[i])
       const windows = starts.a.slice(3).map((at, i) => at - starts.a[i])
-      assert.ok(windows.every((ms) => ms >= 45_000 && ms < 55_000), `${windows}`)
+      assert.ok(
+        windows.every((ms) => ms >= 45_000 && ms < 55_000),
+        `${windows}`,
+      )
     })
   }
 

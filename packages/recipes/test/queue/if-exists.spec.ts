@@ -176,7 +176,10 @@ describe('a put without ifExists', function () {
     for (const value of ['first', 'second']) await q.at(0).put(value, { id, delayMs: 1_000 })
     await q.cluster.advance(1_000)
     await q.at(0).put('third', { id })
-    assert.deepEqual((await q.at(0).list()).map(({ value }) => value), ['first'])
+    assert.deepEqual(
+      (await q.at(0).list()).map(({ value }) => value),
+      ['first'],
+    )
   })
 
   it('replaces a failed item, and runs after an active one, also from its own handler', async () => {

@@ -25,7 +25,8 @@ describe('the items of a queue', function () {
   it("with 'ignore', an id is ignored in every state of its first item, and free afterwards", async () => {
     await using q = await Queues.start()
     const id = '../größe 100%/😀'
-    const again = () => Promise.all([0, 0, 1, 2].map((i) => q.at(i).put('second', { id, ifExists: 'ignore' })))
+    const again = () =>
+      Promise.all([0, 0, 1, 2].map((i) => q.at(i).put('second', { id, ifExists: 'ignore' })))
     await q.at(0).put('first', { id, delayMs: 20_000 })
     await again()
     await q.untilCounts({ waiting: 1 })
@@ -156,7 +157,11 @@ describe('the items of a queue', function () {
       const value = 'x'.repeat(500)
       const add = async (thousands: number) => {
         for (let i = 0; i < thousands; i++)
-          await Promise.all(Array.from({ length: 1_000 }, () => q.at(0).put(value, { delayMs, id: crypto.randomUUID() })))
+          await Promise.all(
+            Array.from({ length: 1_000 }, () =>
+              q.at(0).put(value, { delayMs, id: crypto.randomUUID() }),
+            ),
+          )
       }
       await add(1)
       const few = await costOfCalls(q)

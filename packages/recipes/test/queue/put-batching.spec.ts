@@ -69,7 +69,11 @@ describe('concurrent puts', function () {
         [error.outcome, error.cause, await error.settled],
         ['unknown', gaveUp.signal.reason, outcome],
       )
-      assert.deepEqual(await valuesOf(q), ['rival', ...(outcome === 'applied' ? ['aborted'] : []), 'other'])
+      assert.deepEqual(await valuesOf(q), [
+        'rival',
+        ...(outcome === 'applied' ? ['aborted'] : []),
+        'other',
+      ])
     })
 
     it(`the only one in a write that is aborted in flight learns that it was ${outcome}`, async () => {
@@ -83,7 +87,9 @@ describe('concurrent puts', function () {
       })
       const id = outcome === 'applied' ? 'free' : 'used'
       const options = { id, ifExists: 'fail', signal: gaveUp.signal } as const
-      const error = await queue(racing, 'jobs').text.put('aborted', options).catch((error) => error)
+      const error = await queue(racing, 'jobs')
+        .text.put('aborted', options)
+        .catch((error) => error)
       assert.deepEqual([error.outcome, await error.settled], ['unknown', outcome])
     })
   }

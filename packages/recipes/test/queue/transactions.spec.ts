@@ -28,13 +28,22 @@ describe('a put with a transaction', function () {
     const failing = text.transaction().set('/a', '').delete('/missing')
     const [, refused] = await Promise.all([
       q.at(0).put('before'),
-      q.at(0).put('refused', { transaction: failing }).catch((error) => error),
+      q
+        .at(0)
+        .put('refused', { transaction: failing })
+        .catch((error) => error),
       q.at(0).put('with', { transaction: text.transaction().set('/b', '') }),
       q.at(0).put('after'),
     ])
     const expected = await failing.commit().catch((error) => error)
-    assert.deepEqual([refused.code, refused.index, refused.message], [expected.code, 1, expected.message])
-    assert.deepEqual([await valuesOf(q), await text.get('/a')], [['before', 'with', 'after'], undefined])
+    assert.deepEqual(
+      [refused.code, refused.index, refused.message],
+      [expected.code, 1, expected.message],
+    )
+    assert.deepEqual(
+      [await valuesOf(q), await text.get('/a')],
+      [['before', 'with', 'after'], undefined],
+    )
   })
 
   it('commits nothing if its id would be ignored, or if tryPut finds no space', async () => {
@@ -59,7 +68,9 @@ describe('a put with a transaction', function () {
   it('commits nothing in a store that has no space for the item', async () => {
     await using q = await Queues.start({ size: 1, limits: { storeBytes: 64 * 1_024 } })
     const { text } = q.peer(0).state
-    const putting = q.at(0).put('x'.repeat(70_000), { transaction: text.transaction().set('/a', '') })
+    const putting = q
+      .at(0)
+      .put('x'.repeat(70_000), { transaction: text.transaction().set('/a', '') })
     await assert.rejects(putting, { code: 'ERR_QUORATE_STORE_FULL' })
     assert.deepEqual([await valuesOf(q), await text.get('/a')], [[], undefined])
   })

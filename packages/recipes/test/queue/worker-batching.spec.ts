@@ -6,7 +6,12 @@ import { manual, none, Queues, withActions } from '../support/queues.ts'
 describe("a worker's completions", function () {
   this.timeout(60_000)
 
-  for (const [concurrency, awaits] of [[1, 0], [20, 0], [20, 3], [20, 50]]) {
+  for (const [concurrency, awaits] of [
+    [1, 0],
+    [20, 0],
+    [20, 3],
+    [20, 50],
+  ]) {
     it(`share a write with the next claim, at concurrency ${concurrency}, after ${awaits} awaits`, async () => {
       await using q = await Queues.start({ size: 1 })
       await Promise.all(Array.from({ length: 3 * concurrency }, (_, i) => q.at(0).put(`${i}`)))

@@ -197,7 +197,10 @@ describe('a queue worker under faults', function () {
     assert.equal(calls.length, 2)
     q.at(2).process(handler)
     await q.cluster.until(() => calls[2])
-    assert.deepEqual(calls.map(({ job }) => job.value + job.attempt), ['a1', 'b1', 'a1'])
+    assert.deepEqual(
+      calls.map(({ job }) => job.value + job.attempt),
+      ['a1', 'b1', 'a1'],
+    )
   })
 
   it('stops without a quorum, and its peer still counts', async () => {
@@ -318,7 +321,11 @@ describe('a queue worker under faults', function () {
     await using q = await Queues.start({ size: 1, limits: { transactionSteps: 8 } })
     const put = (i: number) => q.at(0).put('a', { id: `${i}`, delayMs: i % 2 })
     await Promise.all(Array.from({ length: 30 }, (_, i) => put(i)))
-    q.at(0).process(({ id }) => id === '7' && fails(), { concurrency: 20, backoffMs: 0, attempts: 3 })
+    q.at(0).process(({ id }) => id === '7' && fails(), {
+      concurrency: 20,
+      backoffMs: 0,
+      attempts: 3,
+    })
     await q.untilCounts({ failed: 1 })
   })
 })

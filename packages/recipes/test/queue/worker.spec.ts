@@ -215,7 +215,9 @@ describe('a queue worker', function () {
     const endsAt = q.cluster.dateNow() + 600_000
     const done = []
     await Promise.all(numbers(10).map((value) => q.at(0).put(value)))
-    q.at(0).process(({ value, id }) => (q.cluster.dateNow() < endsAt ? fails() : done.push(id ?? value)))
+    q.at(0).process(({ value, id }) =>
+      q.cluster.dateNow() < endsAt ? fails() : done.push(id ?? value),
+    )
     await q.cluster.advance(300_000)
     const [item] = await q.at(0).list()
     assert.deepEqual([item.state, item.error, item.attempts], ['delayed', 'boom', 9])
