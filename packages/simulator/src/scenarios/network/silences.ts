@@ -32,7 +32,8 @@ export const silences: readonly Scenario[] = Object.entries(presets).map(([name,
         script.run(script.world.between(0.2, 0.4) * timing.sessionTimeoutMs)
         checkSessionsOutlast(script, `the silence of ${who} (seed ${seed})`, () => {
           for (const peer of silent) script.isolate(peer)
-          script.run(0.7 * timing.sessionTimeoutMs)
+          // A holder gives up at 83% of the timeout, to allow for a clock that is being corrected.
+          script.run(0.64 * timing.sessionTimeoutMs)
           script.heal()
           script.run(timing.sessionTimeoutMs)
         })
