@@ -35,8 +35,6 @@ export interface AttemptOptions {
   readonly name: string
   readonly jobs: Pick<Jobs, 'call' | 'time'>
   readonly grant: JobGrant
-  /** What the function holds besides its grant, for `jobs.call`. */
-  readonly holds?: readonly string[] | undefined
   readonly timeoutMs?: number | undefined
   /** The clock for the duration. @default jobs.time.dateNow */
   readonly now?: () => number
@@ -88,9 +86,9 @@ export function startAttempt<Result>(
   options: AttemptOptions,
   fn: (attempt: RunningAttempt) => Result,
 ): StartedAttempt<Awaited<Result>> {
-  const { kind, name, jobs, holds = [] } = options
+  const { kind, name, jobs } = options
   return new Attempt<Awaited<Result>>(options).start((attempt) =>
-    jobs.call(() => fn(attempt), [titleOf(kind, name), ...holds]),
+    jobs.call(() => fn(attempt), [titleOf(kind, name)]),
   )
 }
 
