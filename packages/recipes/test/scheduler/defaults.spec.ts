@@ -63,6 +63,21 @@ describe('a scheduler with default options', function () {
     assert.deepEqual(t.runs, ['1/1', '2/1'])
   })
 
+  it('leaves no retry behind once it is stopped and its record is deleted', async () => {
+    await using t = await hourly(fail, { backoffMs: 600_000 })
+    const [{ state, jobs }, path] = [t.peers[0], '/recipes/schedules/job']
+    const afterSession = async () => {
+      await (await t.cluster.addPeer({ voter: false })).stop()
+      await state.sync()
+      return jobs.queues.get(path)?.items.size
+    }
+    await t.advanceTo(1.01)
+    await Promise.all(t.jobs.map((job) => job.stop()))
+    assert.equal(await afterSession(), 1)
+    await state.delete(path)
+    assert.equal(await afterSession(), undefined)
+  })
+
   it('tries a failing run again only until the next occurrence is due', async () => {
     await using t = await hourly(fail, { backoffMs: 600_000 })
     await t.advanceTo(2.2)

@@ -229,7 +229,7 @@ export class Replica {
       yield 1
     }
     const batch = yield* edit.finish()
-    this.queues.endSession(session.handle, this.#time)
+    this.queues.endSession(session.handle, this.#time, (path) => this.tree.get(path) !== undefined)
     session.isClosed = isClosing
     this.sessions.end(session)
     this.#events.push({ type: 'ended', session })

@@ -54,9 +54,13 @@ export class Queues implements Iterable<Queue> {
     this.onChange?.(queue.path)
   }
 
-  /** Releases the session's items. It also forgets the starts that abandoned queues have left. */
-  endSession(session: number, time: LogTime): void {
+  /**
+   * Releases the session's items. It also forgets what abandoned queues have left: their starts, and the
+   * runs of a scheduler whose record has been deleted.
+   */
+  endSession(session: number, time: LogTime, hasKey: (path: string) => boolean): void {
     for (const queue of this) {
+      if (queue.consumers.size === 0 && queue.isOfScheduler && !hasKey(queue.path)) queue.clear()
       const ended = [...queue.consumers].filter(([, consumer]) => consumer.session === session)
       const isAbandoned = !queue.hasData && queue.consumers.size === 0
       // This entry has no log time of its own, so it must stamp no start.

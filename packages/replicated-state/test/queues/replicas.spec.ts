@@ -181,7 +181,9 @@ describe('the queues of two replicas', function () {
     for (let at = 0; at < bytes.length; at++) {
       const other = decodeSnapshot(bytes.with(at, bytes[at] ^ 1))
       if (other === undefined) refused++
-      else for (const { handle } of other.sessions.alive()) other.queues.endSession(handle, 0)
+      else
+        for (const { handle } of other.sessions.alive())
+          other.queues.endSession(handle, 0, () => true)
     }
     assert.ok(refused > 0)
   })
