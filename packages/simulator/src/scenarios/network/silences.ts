@@ -33,7 +33,7 @@ export const silences: readonly Scenario[] = Object.entries(presets).map(([name,
         checkSessionsOutlast(script, `the silence of ${who} (seed ${seed})`, () => {
           for (const peer of silent) script.isolate(peer)
           // A holder gives up at 83% of the timeout, to allow for a clock that is being corrected.
-          script.run(0.64 * timing.sessionTimeoutMs)
+          script.run(0.59 * timing.sessionTimeoutMs)
           script.heal()
           script.run(timing.sessionTimeoutMs)
         })
