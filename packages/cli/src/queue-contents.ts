@@ -32,7 +32,11 @@ export function activeJson(item: QueueItemStatus) {
   return { ...jsonOf(item), holder, startedAt: timeOf(startedAt), timeoutMs }
 }
 
-export function contentsOf(view: ReplicaView, facts: QueueFacts, limit: number) {
+export function contentsOf(
+  view: ReplicaView,
+  facts: QueueFacts,
+  limit: number,
+): { readonly json: object; readonly lines: string[] } {
   const { name, workers } = facts
   const active = firstActive(view, facts, limit)
   const delayed = firstDelayed(view, name, limit)
