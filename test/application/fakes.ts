@@ -26,7 +26,7 @@ function nodeTestFakes(): Fakes {
 function fakeTimersFakes(): Fakes {
   const calls = new Set<string>()
   const restores: (() => void)[] = []
-  const clock: Record<string, unknown> = { _hrtime: process.hrtime }
+  const clock: Record<string, unknown> = { _hrtime: process.hrtime, _nextTick: process.nextTick }
   let nowMs = 0
 
   const recording = (name: string, result: () => unknown, real?: CallableFunction) => {

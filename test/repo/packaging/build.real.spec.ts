@@ -36,6 +36,9 @@ const binaries = ['classic-level', '@chainsafe/libp2p-quic', 'socket.io-adapter'
  * `Peer` class, its wiring in `core` or any of its components would differ from the application's.
  */
 const copyable = [
+  // Pure rules and readers, which keep no state.
+  'replicated-state/src/queues/',
+  'peer/src/model/overloaded-error.ts',
   'runtime/src/storage/sync-file.ts',
   'cluster/src/reports/release.ts',
   'kernel/src/',
