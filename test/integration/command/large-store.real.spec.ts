@@ -79,6 +79,7 @@ describe('The command, with a store that takes long to copy', function () {
       store: { keys: store.keys, bytes: store.bytes, maxBytes: store.bytesAtMost },
       isRestoring: true,
       outage: null,
+      lifelines: status.lifelines,
     })
     assert.ok(status.members >= 3 && named.some(({ name }) => name === status.leader.name))
     const roles = members.map(({ role }: { role: string }) => role)
