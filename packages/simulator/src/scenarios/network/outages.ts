@@ -157,7 +157,7 @@ export const randomSilences: Scenario = {
             return
           }
           for (const peer of struck) script.isolate(peer)
-          script.run(world.between(100, 2_000))
+          script.run(world.between(100, 2_500))
           script.heal()
         })
       }
