@@ -30,7 +30,7 @@ class Work {
   readonly #tokens = new Map<string, bigint>()
   /** For each id that is replaced, the latest version whose put was acknowledged. */
   readonly #versions = new Map<string, number>()
-  /** How often the handler of each value has thrown while it held the item. */
+  /** How often the handler of each value has thrown while it held the item, with a quorum to record that. */
   readonly #failures = new Map<string, number>()
   /** The ids that may have got all their attempts again. */
   readonly #retried = new Set<string>()
@@ -149,11 +149,19 @@ class Work {
     // A handler that was told to stop returns without having done its work.
     if (job.signal.aborted) return
     if (Number(id) % 9 === 0 || cluster.world.chance(0.2)) {
-      this.#failures.set(id, (this.#failures.get(id) ?? 0) + 1)
+      this.#countFailure(run, id).catch(unlessAbandoned)
       throw new Error('boom')
     }
     this.#handled.add(id)
     this.seen.succeeded++
+  }
+
+  /** An outage refunds a failure that it keeps from the log. A later write of the session proves the entry. */
+  async #countFailure({ peer, pause }: ApplicationRun, id: string): Promise<void> {
+    const session = peer.state.session.id
+    await pause(1, 2)
+    await peer.state.text.set('/failed', id)
+    if (peer.state.session.id === session) this.#failures.set(id, (this.#failures.get(id) ?? 0) + 1)
   }
 
   async #take(run: ApplicationRun): Promise<void> {

@@ -145,7 +145,11 @@ export const randomSilences: Scenario = {
   name: 'a random history of short outages and forgotten flows costs no session and slows no later failover',
   run: (begin) => {
     for (const [seed, size] of [3, 5, 7, 12].entries()) {
-      const { script } = grow(begin, size, size < 7 ? 3 : 5, { seed: seed + 1, linkBreakMs })
+      // If the leader's flows are forgotten too, twelve peers on two cores need all of 4.15 s, which
+      // is what the margin for slews leaves of the default timeout.
+      const timing = size < 12 ? lanTiming : { ...lanTiming, sessionTimeoutMs: 5_700 }
+      const options = { seed: seed + 1, linkBreakMs, timing }
+      const { script } = grow(begin, size, size < 7 ? 3 : 5, options)
       const { world, simulation } = script
       simulation.links.backsOffLikeLinux = true
       for (let round = 0; round < 4; round++) {
