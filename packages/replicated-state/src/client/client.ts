@@ -264,7 +264,11 @@ export class Client {
   #admit({ operations }: SessionOperations): void {
     // Check only when sending: a queued operation may move to a new cluster.
     if (this.isDeferred || this.#options.state.replica.limits.isProvisional) return
-    const window = windowOf(this.#options.state.sessions.size)
+    const { route, state } = this.#options
+    // The leader's own operations have the shortest round trip. Under overload they would take most
+    // of its time, and cause the delay that shrinks the other sessions' windows of bytes.
+    const isBacklogged = route.isLocal && this.#queue.length >= maxOperationsQueued / 2
+    const window = windowOf(state.sessions.size) / (isBacklogged ? 3 : 1)
     for (let next = this.#queue.first; next !== undefined; next = this.#queue.first) {
       const weight = this.#inFlightWeight + next.weight
       if (operations.length > 0 && weight > window) return

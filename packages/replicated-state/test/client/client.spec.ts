@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import type { Entry, Operation, OperationResult } from '../../src/index.ts'
-import { maxReadsOpen } from '../../src/limits.ts'
+import { maxOperationsInFlight, maxOperationsQueued, maxReadsOpen } from '../../src/limits.ts'
 import { Bench, noop, sent, wideWindows } from '../support/harness.ts'
 
 const set = (path: string, bytes = 1): Operation => ({
@@ -42,6 +42,20 @@ function results(bench: Bench): [number, OperationResult][] {
 }
 
 describe('the client', () => {
+  it('of the leader leaves most of its window to other sessions while it has a backlog', () => {
+    const loggedOf = (count: number) => {
+      const bench = follower(wideWindows)
+      bench.persist()
+      bench.lead(2)
+      const before = bench.state.log.last.index
+      const operations = Array.from({ length: count }, (_, id) => ({ id, operation: set('/k') }))
+      bench.step({ type: 'operate', operations })
+      return bench.state.log.last.index - before
+    }
+    assert.equal(loggedOf(maxOperationsQueued / 4), maxOperationsInFlight)
+    assert.equal(loggedOf(maxOperationsQueued), Math.floor(maxOperationsInFlight / 3))
+  })
+
   it('on a new leader sends its operations right after the first entry, and no follower rejects them', () => {
     const bench = follower()
     bench.persist()
