@@ -70,6 +70,7 @@ export class Meetings {
   #lostEpoch: number
   /** Since when that cluster has worked without meeting another. */
   #aloneSince: Instant | undefined
+  #choice: Omit<Circumstances, 'wallMs'> = { kept: undefined, known: [] }
 
   constructor(options: MeetingsOptions) {
     const { parts, listing, census } = options
@@ -85,7 +86,7 @@ export class Meetings {
   }
 
   circumstances(now: Instant): Circumstances {
-    return { wallMs: this.#options.listing?.wallMs(now) ?? 0, kept: this.choice.kept(now) }
+    return { wallMs: this.#options.listing?.wallMs(now) ?? 0, ...this.#noteChoice(now) }
   }
 
   /** Only a cluster with replicas can meet another, so the peers of other clusters skip the search. */
@@ -105,7 +106,7 @@ export class Meetings {
     const { parts, census } = this.#options
     const { state, timing } = parts
     const { rivals } = this
-    const kept = this.choice.kept(now)
+    const { kept } = this.#noteChoice(now)
     if (kept !== undefined && kept === state.configuration?.foundingId) this.#setLost(0)
     const wait = this.volume?.judge(() => this.#ownSide(now), now)
     if (rivals.isEmpty && this.#foreign.length === 0 && wait === undefined) {
@@ -122,6 +123,14 @@ export class Meetings {
     this.verdict = rivals.judge(own, promiseMsOf(timing)) ?? wait
     if (this.verdict?.isYoung) this.#setLost(own.status.firstEpoch)
     if (this.verdict?.joins === false) this.#report(own.status.cluster?.id ?? '', this.verdict)
+  }
+
+  #noteChoice(now: Instant): Omit<Circumstances, 'wallMs'> {
+    const kept = this.choice.kept(now)
+    if (kept === this.#choice.kept) return this.#choice
+    const own = this.#options.parts.state.configuration?.foundingId
+    this.#choice = { kept, known: [own, ...this.rivals.statuses.map(({ cluster }) => cluster?.id)] }
+    return this.#choice
   }
 
   /** Applications rely on a loser that has gone on alone, so a return of the older data must not stop it. */

@@ -12,6 +12,8 @@ export interface Circumstances {
   readonly wallMs: number
   /** The id of the cluster that an operator has chosen. */
   readonly kept: string | undefined
+  /** The ids of the clusters that this peer knew when it heard of that choice. */
+  readonly known: readonly (string | undefined)[]
 }
 
 export interface Ruling {
@@ -27,9 +29,22 @@ export interface Ruling {
   readonly reason: 'operator' | 'empty' | 'probation' | 'epoch' | 'arbitrary' | 'undecided'
 }
 
+/**
+ * Whether the operator has chosen one of the two over the other. A later recovery of the kept cluster
+ * was no part of that choice. It would stop for the cluster that it replaces, and so would the next one.
+ */
+export function appliesTo(a: Contender, b: Contender, { kept, known }: Circumstances): boolean {
+  const [chosen, other] = a.cluster?.id === kept ? [a, b] : [b, a]
+  if (kept === undefined || chosen.cluster?.id !== kept) return false
+  const isRecovery =
+    other.firstEpoch === chosen.firstEpoch && isNewer(other.cluster, chosen.cluster)
+  return !isRecovery || known.includes(other.cluster?.id)
+}
+
 /** Whether the cluster of `a` wins against that of `b`, and why. Both sides get the same result. */
-export function ruling(a: Contender, b: Contender, { wallMs, kept }: Circumstances): Ruling {
-  if (kept !== undefined && (a.cluster?.id === kept || b.cluster?.id === kept)) {
+export function ruling(a: Contender, b: Contender, circumstances: Circumstances): Ruling {
+  const { wallMs, kept } = circumstances
+  if (appliesTo(a, b, circumstances)) {
     return { isWon: a.cluster?.id === kept, reason: 'operator' }
   }
   if (a.cluster === undefined || b.cluster === undefined) {

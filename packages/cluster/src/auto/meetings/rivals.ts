@@ -7,7 +7,7 @@
 import { type Address, forgetOldest, type Instant, isClockEpoch, never } from '@quorate/kernel'
 import { isNewer, mayBeWorking, type ReplicaStatus } from '../../wire/replica-status.ts'
 import * as clause from '../clauses/index.ts'
-import { type Circumstances, ruling } from './precedence.ts'
+import { appliesTo, type Circumstances, ruling } from './precedence.ts'
 
 const maxRivals = 64
 
@@ -113,8 +113,8 @@ export class Rivals {
 function verdictOn(rival: ReplicaStatus, isWorking: boolean, own: OwnSide): Verdict | undefined {
   const { status, kept } = own
   const isAutomatic = ({ cluster }: ReplicaStatus) => isClockEpoch(cluster?.epoch ?? 1)
-  if (kept === rival.cluster?.id) return { rival, joins: true }
-  if (kept === status.cluster?.id) return undefined
+  if (appliesTo(status, rival, own))
+    return kept === rival.cluster?.id ? { rival, joins: true } : undefined
   // A peer that is not a replica cannot keep a cluster going, so it follows the one that works.
   if (!own.isReplica) {
     const follows = isWorking && isAutomatic(status) && isNewer(rival.cluster, status.cluster)

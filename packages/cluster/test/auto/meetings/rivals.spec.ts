@@ -16,7 +16,10 @@ function reaction(status: ReplicaStatus, rival: ReplicaStatus, more: Partial<Own
   const rivals = new Rivals()
   rivals.onStatus('10.0.0.2:7', rival, status.cluster?.id ?? '', 0)
   const replica = { isReplica: true, isDurable: false, isServed: true, workedAtWallMs: wallMs }
-  const verdict = rivals.judge({ ...replica, status, wallMs, kept: undefined, ...more }, 2_500)
+  const verdict = rivals.judge(
+    { ...replica, status, wallMs, kept: undefined, known: [], ...more },
+    2_500,
+  )
   if (verdict === undefined) return 'stays'
   return verdict.joins ? 'joins' : 'stops'
 }
