@@ -70,7 +70,7 @@ export class Meetings {
   #lostEpoch: number
   /** Since when that cluster has worked without meeting another. */
   #aloneSince: Instant | undefined
-  #choice: Omit<Circumstances, 'wallMs'> = { kept: undefined, known: [] }
+  #choice: Omit<Circumstances, 'wallMs'> = { kept: undefined, chosenAtMs: 0, known: [] }
 
   constructor(options: MeetingsOptions) {
     const { parts, listing, census } = options
@@ -129,7 +129,8 @@ export class Meetings {
     const kept = this.choice.kept(now)
     if (kept === this.#choice.kept) return this.#choice
     const own = this.#options.parts.state.configuration?.foundingId
-    this.#choice = { kept, known: [own, ...this.rivals.statuses.map(({ cluster }) => cluster?.id)] }
+    const known = [own, ...this.rivals.statuses.map(({ cluster }) => cluster?.id)]
+    this.#choice = { kept, chosenAtMs: this.#options.listing?.wallMs(now) ?? 0, known }
     return this.#choice
   }
 

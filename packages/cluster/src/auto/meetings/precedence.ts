@@ -12,7 +12,8 @@ export interface Circumstances {
   readonly wallMs: number
   /** The id of the cluster that an operator has chosen. */
   readonly kept: string | undefined
-  /** The ids of the clusters that this peer knew when it heard of that choice. */
+  /** The wall clock when this peer heard of that choice, and the ids of the clusters that it knew then. */
+  readonly chosenAtMs: number
   readonly known: readonly (string | undefined)[]
 }
 
@@ -33,12 +34,13 @@ export interface Ruling {
  * Whether the operator has chosen one of the two over the other. A later recovery of the kept cluster
  * was no part of that choice. It would stop for the cluster that it replaces, and so would the next one.
  */
-export function appliesTo(a: Contender, b: Contender, { kept, known }: Circumstances): boolean {
+export function appliesTo(a: Contender, b: Contender, circumstances: Circumstances): boolean {
+  const { kept, chosenAtMs, known } = circumstances
   const [chosen, other] = a.cluster?.id === kept ? [a, b] : [b, a]
   if (kept === undefined || chosen.cluster?.id !== kept) return false
-  const isRecovery =
-    other.firstEpoch === chosen.firstEpoch && isNewer(other.cluster, chosen.cluster)
-  return !isRecovery || known.includes(other.cluster?.id)
+  if (other.firstEpoch !== chosen.firstEpoch || !isNewer(other.cluster, chosen.cluster)) return true
+  // A kept replica may not have polled the loser yet, and a known loser may have raised its epoch.
+  return (other.cluster?.epoch ?? 0) <= chosenAtMs || known.includes(other.cluster?.id)
 }
 
 /** Whether the cluster of `a` wins against that of `b`, and why. Both sides get the same result. */

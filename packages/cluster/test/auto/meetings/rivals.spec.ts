@@ -17,7 +17,7 @@ function reaction(status: ReplicaStatus, rival: ReplicaStatus, more: Partial<Own
   rivals.onStatus('10.0.0.2:7', rival, status.cluster?.id ?? '', 0)
   const replica = { isReplica: true, isDurable: false, isServed: true, workedAtWallMs: wallMs }
   const verdict = rivals.judge(
-    { ...replica, status, wallMs, kept: undefined, known: [], ...more },
+    { ...replica, status, wallMs, kept: undefined, chosenAtMs: wallMs, known: [], ...more },
     2_500,
   )
   if (verdict === undefined) return 'stays'
@@ -86,6 +86,14 @@ describe('when two clusters meet', () => {
   it("an operator's choice overrides every other rule", () => {
     assert.deepEqual(both(old, cluster('new', minuteAgo), { kept: 'new' }), ['joins', 'stays'])
     assert.deepEqual(both(old, cluster('new', hourAgo), { kept: 'old' }), ['stays', 'joins'])
+  })
+
+  it("an operator's choice holds against an earlier recovery, but not against a later one", () => {
+    const recovery = (epoch: number) => ({ ...old, cluster: { id: 'new', epoch } })
+    const choice = { kept: 'old', chosenAtMs: minuteAgo, workedAtWallMs: dayAgo }
+    assert.deepEqual(both(old, recovery(hourAgo), choice), ['stays', 'joins'])
+    assert.deepEqual(both(old, recovery(wallMs), choice), ['joins', 'stays'])
+    assert.deepEqual(both(old, recovery(wallMs), { ...choice, known: ['new'] }), ['stays', 'joins'])
   })
 
   it('an observer follows the cluster that works, once its own has stopped', () => {

@@ -137,7 +137,7 @@ describe("a queue's schedules", function () {
     assert.deepEqual(t.runs, ['a 1 1/1', 'a 2 3/1'])
   })
 
-  it('leave only a failed item when they are deleted, and start anew when they are set again', async () => {
+  it('leave only a failed item when they are deleted, and start again when they are set again', async () => {
     await using t = await platform()
     const finish = Promise.withResolvers<void>()
     const jobs = {
