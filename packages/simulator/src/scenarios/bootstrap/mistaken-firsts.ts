@@ -206,9 +206,9 @@ export const oldFirstStays: Scenario = {
   run: (begin) => {
     const script = beginWithSeveral(begin)
     const [first] = openApart(script, 1)
-    script.run(330_000)
+    script.run(345_000)
     restart(script, first)
-    script.run(330_000)
+    script.run(345_000)
     restart(script, first)
     openApart(script, 2)
     checkApart(script, first)

@@ -250,8 +250,8 @@ export const autoMutations: readonly Mutation[] = [
   },
   {
     invariant: 'A6',
-    name: 'a cluster without lasting keys counts as having data',
-    edits: edit('meetings/contents', "return 'none'", "return 'data'"),
+    name: 'a cluster with lasting keys counts as empty',
+    edits: edit('meetings/contents', "Keys) return 'data'", "Keys) return 'none'"),
     scenario: youngerDataWins,
   },
 ]
