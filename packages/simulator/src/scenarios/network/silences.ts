@@ -65,7 +65,7 @@ export const pausesNeedNoRedial: Scenario = {
 export const earlyRelays: readonly Scenario[] = (
   [
     ['with datacenter', datacenterTiming, undefined, undefined],
-    ['with short sessions', { ...lanTiming, sessionTimeoutMs: 1_200 }, undefined, undefined],
+    ['with short sessions', { ...lanTiming, sessionTimeoutMs: 1_370 }, undefined, undefined],
     ['after a change to datacenter', lanTiming, datacenterTiming, undefined],
     ['during a change from datacenter', datacenterTiming, undefined, lanTiming],
   ] as const
