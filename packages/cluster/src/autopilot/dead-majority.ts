@@ -19,6 +19,7 @@ import {
 import type { Member } from '@quorate/membership'
 import type { Configuration } from '@quorate/replicated-state'
 import type { ClusterInput } from '../contract/cluster.ts'
+import { isGone } from '../members/is-gone.ts'
 import type { Component } from '../routing/component.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
@@ -27,7 +28,7 @@ import { decodeTags } from '../wire/tags.ts'
 /** After this many unanswered heartbeats, the leader looks a voter up in the registry. */
 const silentBeats = 2
 
-/** A voter in memory, which cannot come back once its process has ended. */
+/** A peer in memory, which cannot come back once its process has ended. */
 interface Tracked {
   readonly address: Address
   readonly knownAt: Instant
@@ -68,9 +69,13 @@ function electsNoOther(voters: readonly PeerId[], view: SurvivorsView): boolean 
 
 export class DeadMajority implements Component {
   readonly #parts: ClusterParts
-  /** The voters of the last two sets. Membership forgets a dead voter, but its vote may remain. */
+  /**
+   * The voters of the last two sets, whose votes may remain after membership has forgotten them.
+   * Live replicas are here too, so that the registry has shown them before they get a vote.
+   */
   readonly #tracked = new Map<PeerId, Tracked>()
   #voters: readonly PeerId[] = []
+  #formerVoters: readonly PeerId[] = []
   #isInMemory = false
   #hasUnread = false
   #askedAt: Instant = never
@@ -85,10 +90,9 @@ export class DeadMajority implements Component {
     const { membership, context } = this.#parts
     this.#isInMemory = !votersHaveDisks(settings)
     context.to('election', { type: 'outlast-links', isEnabled: this.#isInMemory })
-    for (const peer of this.#tracked.keys()) {
-      if (!voters.includes(peer) && !this.#voters.includes(peer)) this.#tracked.delete(peer)
-    }
+    this.#formerVoters = this.#voters
     this.#voters = voters
+    for (const peer of this.#tracked.keys()) this.#forgetIfGone(peer)
     for (const voter of voters) {
       const member = membership.get(voter)
       if (member !== undefined) this.onMember(member, now)
@@ -96,11 +100,13 @@ export class DeadMajority implements Component {
   }
 
   /** Followers track the voters too, because they may become the next leader. */
-  onMember({ id, address, tags }: Member, now: Instant): void {
-    if (id === this.#parts.id || !this.#voters.includes(id) || this.#tracked.has(id)) return
+  onMember(member: Member, now: Instant): void {
+    const { id, address, tags } = member
+    if (this.#tracked.has(id)) return this.#forgetIfGone(id)
     const { isDurable, isAuto = false, boot } = decodeTags(tags)
     // Tags without a boot counter are missing or unreadable, and say nothing about storage.
-    if (isDurable || boot === 0) return
+    if (id === this.#parts.id || isDurable || boot === 0) return
+    if (!this.#voters.includes(id) && (!isAuto || isGone(member))) return
     this.#tracked.set(id, { address, knownAt: now, entry: isAuto ? 'unread' : 'none' })
     this.#hasUnread ||= isAuto
   }
@@ -139,6 +145,12 @@ export class DeadMajority implements Component {
     if (isMajorityDead(latest, view) && electsNoOther(former, view)) {
       context.to('state', { type: 'continue-alone' })
     } else this.#read(now)
+  }
+
+  #forgetIfGone(peer: PeerId): void {
+    if (this.#voters.includes(peer) || this.#formerVoters.includes(peer)) return
+    const member = this.#parts.membership.get(peer)
+    if (member === undefined || isGone(member)) this.#tracked.delete(peer)
   }
 
   #isAnswering(voter: PeerId, now: Instant): boolean {

@@ -234,6 +234,27 @@ export const lateJoinersStallAtOnce: Scenario = {
   },
 }
 
+export const votersEndAtOnce: Scenario = {
+  name: 'a leader on one host outlives replicas that end just as they get their votes, with only the registry as proof',
+  run: (begin) => {
+    const replicas = new Replicas(begin, 1, { voters: 5 })
+    const { script, leader, list } = replicas
+    const first = replicas.start()
+    script.settle()
+    const second = replicas.start()
+    const answer = script.hold({ from: second, when: 'append-ack' })
+    script.run(200)
+    // A busy leader can need a third of a second for a reading.
+    list.outages.add(leader.machine)
+    answer.release()
+    script.until('both are promoted', () => leader.voters?.length === 3, 3_000)
+    replicas.kill([first, second], true)
+    list.outages.clear()
+    script.until('the leader goes on alone', () => leader.voters?.length === 1, 1_000)
+    replicas.checkUninterrupted()
+  },
+}
+
 export const longLeaseEnds: Scenario = {
   name: 'replicas that joined late replace a leader that hangs without losing their sessions',
   run: (begin) => {
