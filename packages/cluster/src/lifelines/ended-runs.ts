@@ -49,9 +49,7 @@ export class EndedRuns implements Component {
         context.to('state', { type: 'not-crashed', peer })
       }
       run.isReported = isDue
-      if (now < run.until) continue
-      this.#runs.delete(peer)
-      connections.doubtLink(peer)
+      if (now >= run.until) this.#runs.delete(peer)
     }
   }
 

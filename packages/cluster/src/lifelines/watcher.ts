@@ -3,6 +3,8 @@
  * both ends see the same addresses and ports. A FIN on the drained line with a reset on the other is
  * the signature of the holder's end. A firewall or proxy cannot tell the lines apart, and ends both
  * alike. After anything but the signature the voter drops the pair, and the holder asks again.
+ * Two such devices can each end one idle line, so the signature counts only once the voter's link to
+ * the holder has closed too.
  *
  * A holder can ask for a trial of the path: it resets a third connection, and the voter accepts the pair
  * only if that reset arrives. The trial has its own token, so its end is never part of a signature.
@@ -26,6 +28,9 @@ import type { EndedRuns } from './ended-runs.ts'
 
 /** The two lines must end within this time of each other. */
 const signatureMs = 100
+
+/** The link must close within this time of the signature. A lost FIN is sent again after 200 ms. */
+const linkMs = 1_000
 
 /** A pair that is not confirmed within this time is dropped. The holder's main thread may be busy. */
 const confirmMs = 30_000
@@ -53,6 +58,8 @@ interface Pair {
   confirmed?: LifelinePair
   /** The line that has ended as the signature demands. */
   ended?: string
+  /** Whether both have, while the link is still open. */
+  isSigned?: boolean
 }
 
 export interface WatcherOptions extends ClusterParts {
@@ -87,6 +94,7 @@ export class LifelineWatcher implements Component {
     if (input.type === 'lifeline') this.#onLine(input, now)
     else if (input.type === 'resumed') this.#blindUntil = now + minStallMs
     else if (input.type === 'moved') this.#dropAll()
+    else if (input.type === 'link-closed') this.#onLinkClosed(input, now)
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
@@ -210,15 +218,30 @@ export class LifelineWatcher implements Component {
     const isExpected =
       (event === 'closed' && line === confirmed?.drained) ||
       (event === 'reset' && line === confirmed?.unread)
-    const isInTime = now >= this.#blindUntil && now <= (this.#expiries.get(pair) ?? now)
-    if (confirmed === undefined || !isExpected || !isInTime || line === pair.ended) {
-      return this.#drop(pair)
-    }
+    if (!isExpected || !this.#isInTime(pair, now) || line === pair.ended) return this.#drop(pair)
     if (pair.ended === undefined) {
       pair.ended = line
       return void this.#expiries.set(pair, now + signatureMs)
     }
-    if (this.#isLatestRun(pair)) this.#parts.endedRuns.add(pair.peer, confirmed.nonce, now)
+    if (!this.#parts.connections.isDirect(pair.peer)) return this.#report(pair, now)
+    pair.isSigned = true
+    this.#expiries.set(pair, now + linkMs)
+  }
+
+  #onLinkClosed({ peer, by }: Extract<ClusterInput, { type: 'link-closed' }>, now: Instant): void {
+    const pair = this.#byPeer.get(peer)
+    if (pair?.isSigned !== true) return
+    if (by === 'remote' && this.#isInTime(pair, now)) this.#report(pair, now)
+    else this.#drop(pair)
+  }
+
+  #isInTime(pair: Pair, now: Instant): boolean {
+    return now >= this.#blindUntil && now <= (this.#expiries.get(pair) ?? now)
+  }
+
+  #report(pair: Pair, now: Instant): void {
+    const nonce = this.#isLatestRun(pair) ? pair.confirmed?.nonce : undefined
+    if (nonce !== undefined) this.#parts.endedRuns.add(pair.peer, nonce, now)
     this.#drop(pair)
   }
 

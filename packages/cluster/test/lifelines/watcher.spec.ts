@@ -15,7 +15,7 @@ function voter() {
       membership: { get: () => facts },
       context: { push },
       connections: {
-        isDirect: () => true,
+        isDirect: () => facts.isLinked !== false,
         links: { latestBootOf: () => facts.boot },
         sendAdmin: (_, { lifelineVerdict }) => verdicts.push(lifelineVerdict),
         sendAdminDirectly() {},
@@ -34,6 +34,7 @@ function voter() {
     line('drained', 'accepted')
     line('unread', 'accepted')
     tell({ lifelinePair: { token: 't1', nonce: 'n', ...names } }, from)
+    facts.isLinked = false
   }
   const sign = (apartMs = 0) => {
     line('drained', 'closed')
@@ -91,6 +92,22 @@ describe("a voter's watch of lifelines", () => {
     })
   }
 
+  for (const [by, afterMs, ended] of [
+    ['remote', 1_000, ['b']],
+    ['remote', 1_001, []],
+    ['local', 0, []],
+  ]) {
+    it(`waits for an open link, and finds ${ended.length > 0 ? 'evidence' : 'none'} in a ${by} close after ${afterMs} ms`, () => {
+      const { watcher, facts, open, sign } = voter()
+      open()
+      facts.isLinked = true
+      sign()
+      assert.deepEqual(facts.ended, [])
+      watcher.onInput({ type: 'link-closed', peer: 'b', by }, afterMs)
+      assert.deepEqual([facts.ended, facts.watched.size], [ended, 0])
+    })
+  }
+
   it('drops a pair when a later run is known, and all pairs with its vote', () => {
     const [restarted, demoted] = [voter(), voter()]
     for (const { open } of [restarted, demoted]) open()
@@ -115,6 +132,7 @@ describe("a voter's trial of a path", () => {
     const bench = voter()
     bench.tell({ askLifelines: { number: 1, wantsTrial: true } })
     bench.watcher.work(0)
+    bench.facts.isLinked = false
     for (const name of ['drained', 'unread']) bench.line(name, 'accepted')
     const confirm = (unread = 'unread') =>
       bench.tell({ lifelinePair: { token: 't1', nonce: 'n', drained: 'drained', unread } })

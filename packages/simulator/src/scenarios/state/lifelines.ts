@@ -92,7 +92,7 @@ export const slowlyDyingLeader: Scenario = {
 
 function middlebox(role: Role): Scenario {
   return {
-    name: `a middlebox that ends the lifelines of a live ${role} frees nothing`,
+    name: `a middlebox that ends all connections of a live ${role} frees nothing`,
     run: (begin) => {
       const { script, holder, next } = withHolder(begin, role)
       const { process } = script.runOf(holder)
@@ -101,6 +101,7 @@ function middlebox(role: Role): Scenario {
           for (const apartMs of [0, 50, 200]) {
             // A frozen holder sends no keep-alive that would void the reports.
             if (apartMs === 0) script.pause(holder)
+            script.simulation.links.resetFlows(process)
             script.simulation.lifelines.endAll(process, ending, apartMs, first)
             script.run(250)
             script.resume(holder)
@@ -120,6 +121,28 @@ function middlebox(role: Role): Scenario {
 export const middleboxAtLeader: Scenario = middlebox('leader')
 export const middleboxAtLearner: Scenario = middlebox('learner')
 
+export const twoMiddleboxes: Scenario = {
+  name: 'a firewall and a proxy that each end one idle lifeline free nothing while the links stay open',
+  run: (begin) => {
+    for (const role of roles.toReversed()) {
+      const { script, holder, next } = withHolder(begin, role)
+      const { lifelines } = script.simulation
+      script.pause(holder)
+      for (const pair of lifelines.pairsOf(script.runOf(holder).process)) {
+        lifelines.endOne(pair, 'unread', 'reset')
+        lifelines.endOne(pair, 'drained', 'closed')
+      }
+      script.run(250)
+      script.resume(holder)
+      script.run(1_100)
+      script.check(script.marks('lifeline-evidence') === 0, 'no voter has evidence')
+      awaitWatchers(script, holder)
+      script.crash(holder)
+      script.until('the lock is free', () => !isLocked(script, next), maxTakeoverMs)
+    }
+  },
+}
+
 export const endingsDuringStall: Scenario = {
   name: 'stalled voters do not take two distant endings of lifelines for the signature',
   run: (begin) => {
@@ -131,6 +154,7 @@ export const endingsDuringStall: Scenario = {
     for (const pair of pairs) lifelines.endOne(pair, 'drained', 'closed')
     script.run(700)
     for (const pair of pairs) lifelines.endOne(pair, 'unread', 'reset')
+    script.simulation.links.resetFlows(script.runOf(holder).process)
     script.run(10)
     for (const voter of voters) script.resume(voter)
     script.run(1_500)

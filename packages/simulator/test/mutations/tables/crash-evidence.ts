@@ -12,6 +12,7 @@ import {
   endingsDuringStall,
   middleboxAtLeader,
   middleboxAtLearner,
+  twoMiddleboxes,
 } from '../../../src/scenarios/state/lifelines.ts'
 import { crashSeenByRestartedVoter } from '../../../src/scenarios/state/silent-holders.ts'
 import type { Mutation } from '../mutation.ts'
@@ -145,5 +146,17 @@ export const evidenceMutations: readonly Mutation[] = [
       },
     ],
     scenario: endingsDuringStall,
+  },
+  {
+    invariant: 'S2',
+    name: 'a voter believes the lifelines of a holder whose link stays open',
+    edits: [
+      {
+        file: 'cluster/src/lifelines/watcher.ts',
+        find: 'if (!this.#parts.connections.isDirect(pair.peer))',
+        replace: 'if (true)',
+      },
+    ],
+    scenario: twoMiddleboxes,
   },
 ]
