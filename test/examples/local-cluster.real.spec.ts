@@ -27,7 +27,7 @@ describe('examples/local-cluster', function () {
       /[\d,]+ acknowledged writes: none lost, none applied twice$/m,
       /^join /m,
       /\d ms {2}worker-\d+ has started, joined and caught up$/m,
-      /its replica is complete: [\d,]+ keys at revision [\d,]+, equal to a survivor's$/m,
+      /its copy is complete: [\d,]+ keys at revision [\d,]+, equal to a survivor's$/m,
       /^pause .*Pause the leader, worker-\d+, with SIGSTOP/m,
       /\d ms {2}every other peer reports the new leader, worker-\d+ \(term \d+\)$/m,
       /^wake .*SIGCONT/m,

@@ -37,7 +37,7 @@ export type Order =
   | { readonly type: 'next-write'; readonly after: number; readonly laterThanTerm: number }
   /** Stop writing. */
   | { readonly type: 'rest' }
-  /** Return the contents of the local replica, once it is up to date. */
+  /** Return the contents of the local copy, once it is up to date. */
   | { readonly type: 'view' }
   /** Answer once this peer considers exactly these members alive. The names are sorted. */
   | { readonly type: 'members'; readonly names: readonly string[] }

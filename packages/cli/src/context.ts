@@ -10,7 +10,7 @@ import {
   startPeer,
   unlessAborted,
 } from '@quorate/peer/internal'
-import type { Replica } from '@quorate/replicated-state'
+import type { StateCopy } from '@quorate/replicated-state'
 import type { Command } from 'commander'
 import { observerFlags, peerOptionsOf, type SharedFlags } from './connection/flags.ts'
 import {
@@ -81,7 +81,7 @@ export class CommandContext {
     return peer
   }
 
-  /** Like `connect`, and then waits until the replica has every earlier write. */
+  /** Like `connect`, and then waits until the copy has every earlier write. */
   async connectSynced(): Promise<Peer> {
     const peer = await this.connect()
     await this.ask(peer, (options) => peer.state.sync(options))
@@ -119,7 +119,7 @@ export class CommandContext {
   }
 
   /** Fetches a linearizable copy of some keys. Without one, the peer is as `find` leaves it. */
-  async findKeys(scope: CopyScope): Promise<{ peer: Peer; copy: Replica | undefined }> {
+  async findKeys(scope: CopyScope): Promise<{ peer: Peer; copy: StateCopy | undefined }> {
     const { peer, requireFound } = await this.#observe({ defersLog: true })
     const copy = await copyOrJoin(peer, scope, this.joinOptions)
     if (copy === undefined && !peer.state.session.isHeld) requireFound()

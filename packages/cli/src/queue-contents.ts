@@ -1,12 +1,12 @@
 /** The workers, items, groups and schedules that `queues NAME` shows, as JSON and as tables. */
 import {
+  type CopyView,
   firstActive,
   firstDelayed,
   itemsOf,
   type QueueFacts,
   type QueueItemStatus,
   queueSchedules,
-  type ReplicaView,
   waitingGroups,
 } from '@quorate/inspect'
 import { type Row, table } from './terminal/table.ts'
@@ -33,7 +33,7 @@ export function activeJson(item: QueueItemStatus) {
 }
 
 export function contentsOf(
-  view: ReplicaView,
+  view: CopyView,
   facts: QueueFacts,
   limit: number,
 ): { readonly json: object; readonly lines: string[] } {

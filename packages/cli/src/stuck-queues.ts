@@ -1,5 +1,5 @@
 /** Finds the queues that do not move, and says why, for `queues` and `doctor`. */
-import { idleAfterMs, Pacer, type QueueFacts, queueFacts, type ReplicaView } from '@quorate/inspect'
+import { type CopyView, idleAfterMs, Pacer, type QueueFacts, queueFacts } from '@quorate/inspect'
 import { unlessAborted } from '@quorate/peer/internal'
 import { pause } from './deadline.ts'
 import { hasCode } from './failure.ts'
@@ -23,7 +23,7 @@ const marginMs = 50
 
 /** Reads the queues. If one seems to lack a worker, it reads them again after `idleAfterMs`. */
 export async function watchQueues(
-  view: ReplicaView,
+  view: CopyView,
   names: readonly string[],
   signal: AbortSignal,
   refresh?: () => Promise<boolean>,

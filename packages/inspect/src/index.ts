@@ -34,6 +34,7 @@ export { type ShardFacts, shardFacts, unownedShards } from './jobs/shards.ts'
 export { LargestFolders } from './largest-folders.ts'
 export { findContended } from './locks/contended.ts'
 export { isLockKind, type LockKind, lockQueue, modesOf, shownKind } from './locks/lock-queue.ts'
+export { type CopyView, viewOf } from './outage/copy-view.ts'
 export { lookAtOutage } from './outage/look.ts'
 export { isOnLoopback } from './outage/loopback.ts'
 export type {
@@ -46,7 +47,6 @@ export type {
   StoreSize,
 } from './outage/outage.ts'
 export { refusalsOf } from './outage/refusals.ts'
-export { type ReplicaView, viewOf } from './outage/replica-view.ts'
 export { newestState, ownState, type StaleState } from './outage/stale-state.ts'
 export { named } from './outage/survey.ts'
 export { Pacer, type Reading } from './pacer.ts'

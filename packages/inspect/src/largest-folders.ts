@@ -26,9 +26,9 @@ export class LargestFolders {
     this.#peer = peer
   }
 
-  /** Reads this peer's replica in slices, unless a recent scan has. */
+  /** Reads this peer's copy in slices, unless a recent scan has. */
   async find(): Promise<readonly FolderUsage[]> {
-    const state = internalsOf(this.#peer)?.replica.own()
+    const state = internalsOf(this.#peer)?.copies.own()
     if (state === undefined || storeBytesOf(state) < nearlyFullShare * state.limits.storeBytes) {
       this.#scan = undefined
       this.latest = []

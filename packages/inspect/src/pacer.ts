@@ -1,11 +1,11 @@
 /** Keeps the reads of the dashboard and the metrics from delaying the peer, which shares their event loop. */
 import { performance } from 'node:perf_hooks'
 import { realTime } from '@quorate/peer'
-import type { ReplicaView } from './outage/replica-view.ts'
+import type { CopyView } from './outage/copy-view.ts'
 
-/** What a view needs to read the replica. It awaits `pace` before each small step. */
+/** What a view needs to read the copy. It awaits `pace` before each small step. */
 export interface Reading {
-  readonly peer: ReplicaView
+  readonly peer: CopyView
   readonly pace: () => Promise<void>
 }
 

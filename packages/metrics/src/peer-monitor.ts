@@ -89,7 +89,7 @@ export class PeerMonitor {
     return Array.from(values, ([key, value]) => ({ value, labels: { [label]: key } }))
   }
 
-  /** Like `read`. The calls that start in one synchronous run share one reading of the replica. */
+  /** Like `read`. The calls that start in one synchronous run share one reading of the copy. */
   async readJobs({ labels, rows }: JobMetric): Promise<Sample[]> {
     if (isClosed(this.peer)) return []
     this.#jobSnapshot ??= this.#takeJobSnapshot().finally(() => {

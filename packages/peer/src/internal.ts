@@ -3,7 +3,7 @@
  * them, so their names may change.
  */
 
-export type { CopyScope } from './admin/replica-access.ts'
+export type { CopyScope } from './admin/copy-access.ts'
 export { checkPeer } from './arguments/check-peer.ts'
 export type { ServerOptions, Subnet, TlsSettings } from './contract/gateway.ts'
 export type { HostFactory } from './contract/peer-host.ts'

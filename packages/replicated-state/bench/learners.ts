@@ -6,9 +6,9 @@ import { LearnerCluster } from '../test/support/learner-cluster.ts'
 
 const writes = 100
 
-for (const hasGossip of [true, false]) {
+for (const hasPubsub of [true, false]) {
   for (const learners of [10, 100, 1_000]) {
-    const cluster = new LearnerCluster({ learners, hasGossip })
+    const cluster = new LearnerCluster({ learners, hasPubsub })
     const { state } = cluster.leader
     const step = state.step.bind(state)
     let microseconds = 0
@@ -22,6 +22,6 @@ for (const hasGossip of [true, false]) {
     cluster.write(writes)
     const bytes = Math.round(cluster.leaderBytes / writes)
     const cost = `${bytes} bytes and ${(microseconds / 1_000 / writes).toFixed(2)} ms per write`
-    console.log(`${learners} simulated learners, gossip ${hasGossip ? 'on' : 'off'}: ${cost}`)
+    console.log(`${learners} simulated learners, gossip ${hasPubsub ? 'on' : 'off'}: ${cost}`)
   }
 }

@@ -10,7 +10,7 @@ const firstSeed = Number(SEED ?? 1)
 /** Runs voters and learners under every kind of fault, and then without faults. */
 function runWithFaults(seed: number): { net: MiniNetwork; checkers: Checkers } {
   const net = new MiniNetwork(seed)
-  net.hasGossip = seed % 3 !== 0
+  net.hasPubsub = seed % 3 !== 0
   const checkers = new Checkers(net)
   const voters = ['a', 'b', 'c', 'd', 'e'].slice(0, seed % 2 === 0 ? 3 : 5)
   for (const id of [...voters, ...(seed % 4 === 0 ? ['v', 'w', 'x', 'y'] : ['x', 'y'])]) net.add(id)

@@ -9,7 +9,7 @@ import {
   type Operation,
   type Step,
 } from '../src/index.ts'
-import { Replica } from '../src/kv/replica.ts'
+import { StateCopy } from '../src/kv/state-copy.ts'
 import { maxOperationBytes } from '../src/limits.ts'
 import { sizeOf } from '../src/operations/queries.ts'
 import { decodeSnapshot } from '../src/snapshot/reader.ts'
@@ -33,25 +33,25 @@ const set = (path: string, bytes: number): Operation & Step => {
 }
 
 class World {
-  readonly replica = new Replica(undefined, limitsOf)
+  readonly copy = new StateCopy(undefined, limitsOf)
   sequence = 0
 
   constructor(limits: Partial<Limits>) {
     this.configure(limits)
-    this.replica.apply({ type: 'open-session', term: 1, session })
+    this.copy.apply({ type: 'open-session', term: 1, session })
   }
 
   configure(limits: Partial<Limits>): void {
     const configuration = configurationOf(settingsOf(limits))
-    this.replica.apply({ type: 'configuration', term: 0, configuration })
+    this.copy.apply({ type: 'configuration', term: 0, configuration })
   }
 
   /** The refusal in one line, or `ok`. */
   do(operation: Operation): string {
     const sequence = ++this.sequence
     const entry = { type: 'operation', term: 1, session: 2, acknowledged: sequence - 1 } as const
-    this.replica.apply({ ...entry, sequence, operation })
-    const outcome = this.replica.sessions.get(2)?.outcome(sequence)
+    this.copy.apply({ ...entry, sequence, operation })
+    const outcome = this.copy.sessions.get(2)?.outcome(sequence)
     return outcome?.ok === false ? Object.values(outcome.error).join(' ') : 'ok'
   }
 
@@ -84,7 +84,7 @@ describe('limits of operations', () => {
     const world = new World({ valueBytes: 10 })
     world.configure({ valueBytes: 20 })
     assert.equal(world.do(set('/a', 20)), 'ok')
-    const read = decodeSnapshot(encodeSnapshot(world.replica), limitsOf)
+    const read = decodeSnapshot(encodeSnapshot(world.copy), limitsOf)
     assert.equal(read?.limits.valueBytes, 20)
   })
 
@@ -118,7 +118,7 @@ describe('the limit of the store', () => {
 
   it('counts keys, values, paths and the parents between, whatever came before', () => {
     const world = new World({})
-    const { tree } = world.replica
+    const { tree } = world.copy
     world.do(create('/p/a', 10))
     world.do(create('/p/b', 3))
     world.do(set('/p/b', 10))
@@ -127,7 +127,7 @@ describe('the limit of the store', () => {
     assert.equal(tree.bytes, two, 'a refused transaction leaves it')
     world.do(create('/p', 1))
     assert.equal(tree.bytes, two + 256 + 1, 'the parent is a key now')
-    const read = decodeSnapshot(encodeSnapshot(world.replica), limitsOf)
+    const read = decodeSnapshot(encodeSnapshot(world.copy), limitsOf)
     assert.equal(read?.tree.bytes, tree.bytes)
     world.do({ type: 'delete', path: '/p', recursive: true })
     assert.equal(tree.bytes, 0)
@@ -138,11 +138,11 @@ describe('the limit of the store', () => {
     assert.equal(world.do(create('/p/a', 10)), 'ok')
     assert.equal(world.do(create('/p/b', 11)), `store-full ${two + 1} ${two}`)
     assert.equal(world.do(create('/p/b', 10)), 'ok', 'exactly full')
-    const before = encodeSnapshot(world.replica)
+    const before = encodeSnapshot(world.copy)
     assert.match(world.do(set('/p/a', 11)), /^store-full/)
     assert.match(world.do({ ...create('/q-'), sequential: true } as Operation), /^store-full/)
     assert.match(world.transact(set('/p/a', 5), create('/x', 6)), /^store-full/)
-    const { tree } = world.replica
+    const { tree } = world.copy
     const other = decodeSnapshot(before, limitsOf)
     assert.deepEqual([tree.keys(), tree.sequence], [other?.tree.keys(), other?.tree.sequence])
   })
@@ -161,8 +161,8 @@ describe('the limit of the store', () => {
   it('its refusals outlive a snapshot', () => {
     const world = new World({ storeBytes: 100 })
     world.do(create('/a', 1))
-    const read = decodeSnapshot(encodeSnapshot(world.replica), limitsOf)
-    assert.deepEqual(read?.sessions.get(2)?.outcome(1), world.replica.sessions.get(2)?.outcome(1))
-    assert.deepEqual(encodeSnapshot(read as Replica), encodeSnapshot(world.replica))
+    const read = decodeSnapshot(encodeSnapshot(world.copy), limitsOf)
+    assert.deepEqual(read?.sessions.get(2)?.outcome(1), world.copy.sessions.get(2)?.outcome(1))
+    assert.deepEqual(encodeSnapshot(read as StateCopy), encodeSnapshot(world.copy))
   })
 })

@@ -8,13 +8,13 @@
 import type { LanDiscovery } from './discovery/lan/lan-discovery.ts'
 import type { DiscoverySources } from './discovery/options.ts'
 import type { PortsOptions } from './options.ts'
-import type { GossipPort } from './pubsub/pubsub.ts'
+import type { PubsubPort } from './pubsub/pubsub.ts'
 import type { openDisk } from './storage/open-disk.ts'
 
 /** A part is missing if its option is off. */
 export interface OptionalParts {
   readonly openDisk?: typeof openDisk | undefined
-  readonly GossipPort?: typeof GossipPort | undefined
+  readonly PubsubPort?: typeof PubsubPort | undefined
   readonly LanDiscovery?: typeof LanDiscovery | undefined
 }
 

@@ -34,7 +34,7 @@ import { readInterfaces } from './net/system-interfaces.ts'
 import type { NetworkSetup } from './network-setup.ts'
 import type { PortsOptions } from './options.ts'
 import { makeProbes, type Probes } from './probes.ts'
-import type { GossipPort } from './pubsub/pubsub.ts'
+import type { PubsubPort } from './pubsub/pubsub.ts'
 import { type HostRegistry, registerJoiner } from './replicas/host-registry.ts'
 import type { ListPort } from './replicas/list-port.ts'
 import type { RuntimePorts } from './runtime-ports.ts'
@@ -132,7 +132,7 @@ export class SocketPorts implements RuntimePorts {
     return this.#sockets.streams
   }
 
-  get gossip(): GossipPort | undefined {
+  get gossip(): PubsubPort | undefined {
     return this.#sockets.gossip
   }
 

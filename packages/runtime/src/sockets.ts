@@ -20,7 +20,7 @@ import { frameProtocol } from './net/cluster-tag.ts'
 import { onFreePort } from './net/free-port.ts'
 import type { OptionalParts } from './optional-parts.ts'
 import type { PortsOptions, RuntimeWarning } from './options.ts'
-import type { GossipPort } from './pubsub/pubsub.ts'
+import type { PubsubPort } from './pubsub/pubsub.ts'
 import type { ThrottledWarnings } from './warnings.ts'
 
 export interface SocketsSetup {
@@ -50,7 +50,7 @@ export class Sockets {
   readonly privateKey: PrivateKey
   readonly datagrams: BoundDatagrams
   readonly streams: OutboundStreams
-  readonly gossip: GossipPort | undefined
+  readonly gossip: PubsubPort | undefined
   readonly authenticator: Authenticator
   readonly #setup: SocketsOptions
   readonly #inbound: InboundStreams
@@ -81,8 +81,8 @@ export class Sockets {
     })
     this.#inbound = new InboundStreams({ authenticator, pendingConnections, counters, handle })
     this.gossip =
-      parts.GossipPort &&
-      new parts.GossipPort({
+      parts.PubsubPort &&
+      new parts.PubsubPort({
         node,
         cluster,
         cipher: cipherFor('gossip', options, keyring),

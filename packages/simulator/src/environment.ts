@@ -5,9 +5,9 @@ import type { Trace } from './observe/trace.ts'
 import type { ProcessRun } from './process-run.ts'
 import type { DatagramNetwork } from './world/datagrams.ts'
 import type { Discovery } from './world/discovery.ts'
-import type { GossipNetwork } from './world/gossip.ts'
 import type { LifelineNetwork } from './world/lifelines.ts'
 import type { LinkNetwork } from './world/links.ts'
+import type { PubsubNetwork } from './world/pubsub.ts'
 import type { SimulatedList } from './world/replica-list.ts'
 import type { Topology } from './world/topology.ts'
 import type { World } from './world/world.ts'
@@ -21,7 +21,7 @@ export interface Environment {
   readonly datagrams: DatagramNetwork
   readonly links: LinkNetwork
   readonly lifelines: LifelineNetwork
-  readonly gossip: GossipNetwork
+  readonly gossip: PubsubNetwork
   readonly discovery: Discovery
   /** Set if the peers with the `bootstrap` option use `'auto'`. */
   readonly list: SimulatedList | undefined

@@ -15,7 +15,7 @@ import {
 } from '@quorate/kernel'
 import { defaultLimits, ReplicatedState } from '@quorate/replicated-state'
 import type { Environment } from './environment.ts'
-import { hasRefusals } from './faults/plan.ts'
+import { trustsClosedPorts } from './faults/plan.ts'
 import { futureFeatures, type PeerSetup } from './faults/presets.ts'
 import type { ProcessRun } from './process-run.ts'
 import type { Handle } from './world/datagrams.ts'
@@ -428,7 +428,7 @@ export class SimulatedPeer {
     const { lifelines } = this.#simulation
     const warn = () => this.#simulation.count('lifeline-warning')
     let deliver: Handle = () => {}
-    const prober = new SimulatedProber(world, topology, process, hasRefusals(plan))
+    const prober = new SimulatedProber(world, topology, process, trustsClosedPorts(plan))
     const changeAddress = () => this.changeAddress()
     const site = { world, topology, datagrams, process, changeAddress }
     const lan = plan.isOnLan ? new SimulatedLan(site) : undefined
@@ -450,7 +450,7 @@ export class SimulatedPeer {
       mayBeFound: true,
       list: (list ?? this.seeds)?.port(process, (input) => deliver(input)),
       registerJoiner: () => void list?.joiners.add(process.address),
-      gossip: plan.hasGossip ? gossip.port(process) : undefined,
+      gossip: plan.hasPubsub ? gossip.port(process) : undefined,
       storage: (this.isDamaged ? this.#newDisk('memory') : this.#disk).open(process),
       stored: this.#disk.stored(),
       damage: this.isDamaged ? new Error('the disk is damaged') : undefined,

@@ -6,7 +6,7 @@
 import { AutoRun } from './auto/run.ts'
 import { watchAll } from './checkers/all.ts'
 import type { Invariant } from './checkers/invariants.ts'
-import { LeaderLeases } from './checkers/raft/leases.ts'
+import { LeaderLeases } from './checkers/raft/leader-leases.ts'
 import { Liveness, type Recovery } from './checkers/raft/liveness.ts'
 import { checkPriority } from './checkers/raft/priority.ts'
 import { checkSlowDisks } from './checkers/raft/slow-disks.ts'
@@ -211,13 +211,13 @@ export function describePlan(plan: Plan): string {
 function describeRun(plan: Plan): string {
   if (plan.zookeeper !== undefined) return `ZooKeeper, ${JSON.stringify(plan.zookeeper)}`
   if (plan.auto !== undefined) return `automatic, ${plan.store}, ${JSON.stringify(plan.auto)}`
-  const { peers, expect, voters, candidates, store, keepEntries, hasGossip } = plan
+  const { peers, expect, voters, candidates, store, keepEntries, hasPubsub } = plan
   const { algorithm, priorities, faultEveryMs } = plan
   const size = `${peers} peers, ${candidates} with bootstrap, ${expect} initial voters, target ${voters}`
   const faults = [...faultEveryMs].map(
     ([kind, everyMs]) => `${kind} ${(everyMs / 1_000).toFixed(1)}s`,
   )
-  const gossip = hasGossip ? 'gossip' : 'no gossip'
+  const gossip = hasPubsub ? 'gossip' : 'no gossip'
   const of = priorities.length > 0 ? ` of ${priorities.slice(0, peers).join(' ')}` : ''
   const reported = `${size}, ${store}, keeps ${keepEntries}, ${gossip}, ${algorithm}${of}`
   return `${reported}; ${faults.join(', ') || 'no faults'}`

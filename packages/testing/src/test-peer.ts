@@ -3,7 +3,7 @@ import { randomInt, randomUUID } from 'node:crypto'
 import { type Ports, seededRandom } from '@quorate/kernel'
 import { onPorts, Peer } from '@quorate/peer'
 import type { HostFactory, ResolvedOptions } from '@quorate/peer/internal'
-import type { Replica, ReplicatedState } from '@quorate/replicated-state'
+import type { ReplicatedState, StateCopy } from '@quorate/replicated-state'
 import type { ClusterClock } from './cluster-clock.ts'
 import type { JobClock } from './job-clock.ts'
 import type { JobTracker } from './job-tracker.ts'
@@ -15,7 +15,7 @@ import { VirtualProcess } from './virtual-process.ts'
 export interface TestPeer {
   readonly peer: Peer
   readonly process: VirtualProcess
-  readonly replica: () => Replica
+  readonly copy: () => StateCopy
   readonly skipLogTime: (ms: number) => void
   /** Ends the peer without a message to the others. Resolves when its pending calls have failed. */
   readonly crash: () => Promise<void>
@@ -73,5 +73,5 @@ export function startTestPeer({ number, options, timeline, network }: TestPeerSe
     return peer.stop()
   }
   const skipLogTime = (ms: number) => state().skipLogTime(ms)
-  return { peer, process, replica: () => state().replica, skipLogTime, crash }
+  return { peer, process, copy: () => state().replica, skipLogTime, crash }
 }

@@ -107,7 +107,7 @@ export class Timeline {
   #jump(ms: number): void {
     this.#jumpedMs += ms
     const leader = this.#leader()
-    const queues = [...(leader?.replica().queues ?? [])]
+    const queues = [...(leader?.copy().queues ?? [])]
     if (queues.some(({ groups }) => groups.wakeAt !== undefined)) leader?.skipLogTime(ms)
   }
 
@@ -120,7 +120,7 @@ export class Timeline {
     const connected = peers.filter(isConnected)
     const revisions = new Set(connected.map(({ peer }) => peer.state.cursor.revision))
     // Only the leader's own clock can end a lease whose holder no longer renews it.
-    const leases = [...(this.#leader()?.replica().leases.alive() ?? [])]
+    const leases = [...(this.#leader()?.copy().leases.alive() ?? [])]
     return revisions.size <= 1 && (leases.length === 0 || connected.length === peers.length)
   }
 

@@ -25,7 +25,7 @@ export class TtlKeys {
   track(): boolean {
     const leader = this.#leader()
     if (leader === undefined) return false
-    const { tree, time } = leader.replica()
+    const { tree, time } = leader.copy()
     if (tree.revision === this.#readAt) return false
     this.#readAt = tree.revision
     const previous = this.#timers

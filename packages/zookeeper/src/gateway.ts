@@ -159,7 +159,7 @@ export class Gateway implements Machine<GatewayInput, GatewayEffect>, Connection
   }
 
   #sweep(): void {
-    const { epoch } = this.context.replica
+    const { epoch } = this.context.copy
     this.context.lacksDiskSpace = this.context.options.lacksDiskSpace?.() ?? false
     for (const connection of this.#connections.values()) {
       if ((connection.session?.by.epoch ?? epoch) === epoch) connection.check()

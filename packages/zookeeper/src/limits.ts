@@ -29,7 +29,7 @@ export const attemptEveryMs = 1_000
 export const maxAttemptingAddresses = 10_000
 export const maxIdentities = 16
 export const maxCredentialBytes = 1_024
-/** Every replica walks through a node's list for each step of a multi, without a pause. */
+/** Every copy walks through a node's list for each step of a multi, without a pause. */
 export const maxAclEntries = 64
 
 /** With this many unanswered requests, or bytes of them, the gateway stops reading the socket. */

@@ -10,7 +10,7 @@ function fullBench(): Bench {
   const client = bench.connect()
   client.request(opcodes.create, create('/data'))
   client.request(opcodes.create, create('/early', '', modes.ephemeral))
-  bench.storeBytes = bench.replica.bytes
+  bench.storeBytes = bench.copy.bytes
   bench.configure()
   return bench
 }

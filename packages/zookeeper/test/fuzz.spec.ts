@@ -47,15 +47,15 @@ describe('damaged bytes', function () {
 
   it('decode to a request or a MalformedError, and every write gives an entry that peers can read', () => {
     const random = seededRandom(1)
-    const { replica } = new Bench()
+    const { copy } = new Bench()
     const by = { epoch: 1, lease: 2, attachment: 1 }
     let writes = 0
     for (let i = 0; i < 6_000; i++) {
       try {
         const { request } = decodeRequest(damaged(random).subarray(4))
         if (request.type !== 'write') continue
-        const { steps } = translate(request, [], replica.limits, {
-          replica,
+        const { steps } = translate(request, [], copy.limits, {
+          copy,
           subtrees: new Subtrees(),
           hasNewRules: true,
         })

@@ -95,7 +95,7 @@ describe('the gateway', function () {
       [errors.ok, undefined],
       [errors.authRequired, 'finished'],
     ])
-    assert.deepEqual(bench.replica.tree.children('/'), ['0'])
+    assert.deepEqual(bench.copy.tree.children('/'), ['0'])
   })
 
   it("checkWatches sees only the connection's own watches", () => {
@@ -114,7 +114,7 @@ describe('the gateway', function () {
     for (const path of ['/first', '/second']) socket.request(opcodes.create, create(path))
     Object.assign(bench, { hasQuorum: true, isOverloaded: true })
     bench.pass(50)
-    assert.deepEqual([socket.closed, bench.replica.tree.size], ['write-lost', 0])
+    assert.deepEqual([socket.closed, bench.copy.tree.size], ['write-lost', 0])
   })
 
   it('refuses data while the disks are full, and takes it again afterwards', () => {
@@ -178,7 +178,7 @@ describe('the gateway', function () {
     bench.hasQuorum = true
     bench.pass(50)
     assert.deepEqual(
-      Array.from(bench.replica.leases.alive(), ({ handle }) => handle),
+      Array.from(bench.copy.leases.alive(), ({ handle }) => handle),
       [2],
     )
   })

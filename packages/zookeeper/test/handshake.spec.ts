@@ -60,7 +60,7 @@ describe('a handshake', () => {
     const [{ session }, writer] = [openSession(bench), bench.connect()]
     bench.hasQuorum = false
     writer.request(opcodes.create, create('/committed-elsewhere'))
-    const socket = greet(bench, session, BigInt(bench.replica.tree.revision + 1))
+    const socket = greet(bench, session, BigInt(bench.copy.tree.revision + 1))
     assert.equal(answerOf(socket), 'none')
     bench.hasQuorum = true
     bench.pass(50)

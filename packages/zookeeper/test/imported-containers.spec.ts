@@ -23,13 +23,13 @@ describe('an imported container', () => {
   it('stays while no client uses it', () => {
     const bench = imported()
     bench.pass(10 * containerScanEveryMs)
-    bench.replica.apply({ type: 'expire-keys', term: 1, time: 365 * 86_400_000 })
-    assert.ok(bench.replica.tree.has('/latch'))
+    bench.copy.apply({ type: 'expire-keys', term: 1, time: 365 * 86_400_000 })
+    assert.ok(bench.copy.tree.has('/latch'))
   })
 
   it('keeps its counter, stays while it has a child, and goes 30 to 60 s after the last one', () => {
     const bench = imported()
-    const { tree } = bench.replica
+    const { tree } = bench.copy
     const client = bench.connect()
     client.request(opcodes.create, create('/latch/n-', '', 3))
     assert.deepEqual(client.errors(), [errors.ok])
@@ -39,17 +39,17 @@ describe('an imported container', () => {
     bench.pass(containerScanEveryMs)
     assert.ok(tree.has('/latch'))
     bench.pass(containerScanEveryMs + 100)
-    assert.ok(!bench.replica.records.exists('/latch'))
+    assert.ok(!bench.copy.records.exists('/latch'))
   })
 
   it('is not deleted if it has got a child or new data since the gateway looked', () => {
     for (const path of ['/latch/child', '/latch']) {
       const bench = imported()
-      const deletion = deletionOf('/latch', bench.replica.tree.get('/latch')?.revision ?? 0)
+      const deletion = deletionOf('/latch', bench.copy.tree.get('/latch')?.revision ?? 0)
       bench.operate({ type: 'set', path, value: Uint8Array.of(1) })
       assert.throws(() => bench.operate(deletion), /invalid operation/)
-      assert.equal(bench.replica.records.of('/latch').lingers, 'container')
-      assert.ok(bench.replica.tree.has('/latch'))
+      assert.equal(bench.copy.records.of('/latch').lingers, 'container')
+      assert.ok(bench.copy.tree.has('/latch'))
     }
   })
 })

@@ -70,12 +70,12 @@ describe("the gateway's warning", function () {
       bench.connect().request(...request)
       const [text = ''] = bench.excesses
       assert.ok(text.startsWith(`${problem}; raise`), text)
-      assert.deepEqual(bench.replica.tree.children('/'), [])
+      assert.deepEqual(bench.copy.tree.children('/'), [])
       for (const [, name, value] of text.matchAll(/(\w+)=(\d+)/g))
         bench.limits[name] = Number(value)
       bench.configure()
       bench.connect().request(...request)
-      assert.notDeepEqual(bench.replica.tree.children('/'), [])
+      assert.notDeepEqual(bench.copy.tree.children('/'), [])
       assert.deepEqual(bench.refusals, ['127.0.0.1 too-large'])
     })
   }

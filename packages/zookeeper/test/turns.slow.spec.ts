@@ -57,7 +57,7 @@ class LargeTree {
       this.owner.request(opcodes.multi, steps(opcodes.create, creates))
     }
     this.owner.errors()
-    assert.equal(this.bench.replica.tree.countBelow('/big'), children)
+    assert.equal(this.bench.copy.tree.countBelow('/big'), children)
   }
 
   connect(): Socket {
@@ -69,7 +69,7 @@ class LargeTree {
   /** Counts the turns, and the most bytes and the most lookups of a node in one of them. */
   measure(send: () => void, onTurn = (_turn: number) => {}) {
     const { bench } = this
-    const { records } = bench.replica
+    const { records } = bench.copy
     const exists = records.exists.bind(records)
     const sent = () => this.#sockets.reduce((sum, socket) => sum + socket.receivedBytes, 0)
     const seen = { turns: 0, bytes: 0, lookups: 0 }
@@ -92,9 +92,9 @@ describe('a turn of the gateway on a large tree', function () {
 
   it('counts the nodes below a path without visiting them', () => {
     const tree = new LargeTree()
-    const { countBelow } = tree.bench.replica.tree
+    const { countBelow } = tree.bench.copy.tree
     let calls = 0
-    tree.bench.replica.tree.countBelow = function (path) {
+    tree.bench.copy.tree.countBelow = function (path) {
       calls++
       return countBelow.call(this, path)
     }

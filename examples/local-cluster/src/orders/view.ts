@@ -1,4 +1,4 @@
-/** The contents of one peer's replica. Two peers with equal views have the same state. */
+/** The contents of one peer's copy. Two peers with equal views have the same state. */
 import type { Peer } from 'quorate'
 
 export interface View {

@@ -22,17 +22,17 @@ export async function join({ fleet, screen, isSabotaged }: Stage): Promise<void>
 
   const [its, theirs] = await viewsAtOneRevision(fleet, [newcomer, ...others.slice(0, 1)])
   if (!isDeepStrictEqual(its, theirs)) {
-    throw new NotObserved("the replacement's replica equals a survivor's")
+    throw new NotObserved("the replacement's copy equals a survivor's")
   }
   const size = `${count(its?.entries.length ?? 0)} keys at revision ${count(its?.revision ?? 0)}`
-  screen.checked(`its replica is complete: ${size}, equal to a survivor's`)
+  screen.checked(`its copy is complete: ${size}, equal to a survivor's`)
 }
 
 /** A session that expires on a busy machine can change the keys between two answers. */
 async function viewsAtOneRevision(fleet: Fleet, peers: readonly WorkerProcess[]): Promise<View[]> {
   for (;;) {
     const asked = Promise.all(peers.map((peer) => peer.ask({ type: 'view' })))
-    const views = await fleet.answer('two peers return their replicas', asked)
+    const views = await fleet.answer('two peers return their copies', asked)
     if (views.every(({ revision }) => revision === views[0]?.revision)) return views
   }
 }

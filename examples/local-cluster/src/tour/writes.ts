@@ -56,7 +56,7 @@ export async function checkNothingLost(
     'the writer stops',
     writer.ask({ type: 'rest' }),
   )
-  const view = await fleet.answer('a peer returns its replica', reader.ask({ type: 'view' }))
+  const view = await fleet.answer('a peer returns its copy', reader.ask({ type: 'view' }))
   const kept = view.entries
     .filter(({ path }) => path.startsWith(`/tour/by-${writer.name}/`))
     .reduce((sum, { version }) => sum + version, 0)

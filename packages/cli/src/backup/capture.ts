@@ -1,10 +1,10 @@
-/** Reads what a backup holds from a replica: the state as it would be if every session ended. */
+/** Reads what a backup holds from a copy: the state as it would be if every session ended. */
 import { tokenOf } from '@quorate/kernel'
 import {
   atOnce,
-  type Replica,
   rootPath,
   type SavedRecord,
+  type StateCopy,
   savedQueueOf,
 } from '@quorate/replicated-state'
 import type { Contents, SavedKey } from './contents.ts'
@@ -12,11 +12,11 @@ import { ancestorsOf, lastingKeys, nodePathsOf } from './selection.ts'
 
 const noBytes = new Uint8Array(0)
 
-export function capture(replica: Replica): Contents {
-  const { tree, records, epoch } = replica
+export function capture(copy: StateCopy): Contents {
+  const { tree, records, epoch } = copy
   const all = tree.entries(rootPath, true).entries
   const lasting = atOnce(lastingKeys(all))
-  const queues = [...replica.queues].filter(({ hasData }) => hasData).map(savedQueueOf)
+  const queues = [...copy.queues].filter(({ hasData }) => hasData).map(savedQueueOf)
   if (!records.areKept) {
     return {
       queues,
@@ -35,7 +35,7 @@ export function capture(replica: Replica): Contents {
   const childrenChanged = tokenOf(epoch, tree.revision + 1)
   const [keys, parents]: [SavedKey[], SavedKey[]] = [[], []]
   for (const path of paths) {
-    const node = wholeNodeAt(replica, path)
+    const node = wholeNodeAt(copy, path)
     const { record } = node
     const saved = losingChildren.has(path)
       ? { ...node, record: { ...record, zxids: { ...record.zxids, childrenChanged } } }
@@ -47,7 +47,7 @@ export function capture(replica: Replica): Contents {
 
 /** Reads a node that exists. */
 export function wholeNodeAt(
-  { tree, records }: Replica,
+  { tree, records }: StateCopy,
   path: string,
 ): SavedKey & { readonly version: number; readonly record: SavedRecord } {
   const key = tree.get(path)

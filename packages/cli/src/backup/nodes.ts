@@ -128,7 +128,7 @@ function keyOf(node: SavedNode, hasChildren: boolean): SavedKey {
   }
 }
 
-/** Reads a node from this peer's replica; undefined if it does not exist. */
+/** Reads a node from this peer's copy; undefined if it does not exist. */
 export function savedNodeAt(peer: Peer, path: string): SavedNode | undefined {
   const { replica } = accessTo(peer).view.state
   if (!replica.records.exists(path)) return undefined

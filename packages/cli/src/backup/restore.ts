@@ -140,7 +140,7 @@ async function begin(
 ): Promise<{ confined: Restoring; plan: Plan; queues: QueuePlan }> {
   const { peer, backup, ask, signal, mayReplace, subtree = rootPath } = restoring
   await ask((options) => peer.state.sync(options))
-  // Listing a large replica takes longer than a request may.
+  // Listing a large copy takes longer than a request may.
   const listing = AbortSignal.any([session, signal ?? session])
   await convertQueues(restoring, listing)
   const { keys, cursor } = await readSubtree(peer, '/', { signal: listing })

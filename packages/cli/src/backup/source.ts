@@ -1,18 +1,18 @@
 /** Finds the state that a backup saves. */
 import { lookAtOutage, newestState, ownState } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
-import type { Replica } from '@quorate/replicated-state'
+import type { StateCopy } from '@quorate/replicated-state'
 import { byteMeter } from '../connection/copy-meter.ts'
 import { noQuorumFailure } from '../connection/join.ts'
 import type { CommandContext } from '../context.ts'
 import { accessTo } from './writing.ts'
 
 /**
- * Resolves with a replica that has every earlier write. Voters that cannot write open no session, and
+ * Resolves with a copy that has every earlier write. Voters that cannot write open no session, and
  * may elect no leader. If their directories were deleted, their memory has the only copy of the keys,
  * so the newest state of a running peer is taken then.
  */
-export async function findSource(context: CommandContext, peer: Peer): Promise<Replica> {
+export async function findSource(context: CommandContext, peer: Peer): Promise<StateCopy> {
   const { output, signal } = context
   if (peer.state.session.isHeld) {
     await context.ask(peer, (options) => peer.state.sync(options))

@@ -91,7 +91,7 @@ export async function writeNodes(
   }
 }
 
-/** Without the feature, only this replica's check protects a key, and it lags by a round trip. */
+/** Without the feature, only this peer's check protects a key, and it lags by a round trip. */
 async function writeBesideKeys(
   writer: Writer,
   batch: readonly WholeNode[],
@@ -109,7 +109,7 @@ async function writeBesideKeys(
     try {
       return await operate(writer, { nodes, ...condition })
     } catch (error) {
-      // This replica now has the key that was in the way.
+      // This peer's copy now has the key that was in the way.
       if (!hasCode(error, 'ERR_QUORATE_KEY_EXISTS')) throw error
     }
   }

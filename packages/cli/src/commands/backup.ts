@@ -68,19 +68,19 @@ async function backUp(context: CommandContext, file: string): Promise<void> {
     throw new Failure(exitCodes.usage, text)
   }
   const peer = await context.find()
-  const replica = await findSource(context, peer)
-  if (replica.tree.has(restoreMarker)) {
+  const copy = await findSource(context, peer)
+  if (copy.tree.has(restoreMarker)) {
     const text = `a restore is unfinished; finish it, or delete ${restoreMarker} to accept the keys as they are`
     throw new Failure(exitCodes.refused, text)
   }
-  const { keys, parents, queues = [] } = capture(replica)
+  const { keys, parents, queues = [] } = capture(copy)
   const { cluster } = peer.inspect()
   const header: Header = {
     cluster: cluster.name,
     clusterId: cluster.id ?? '',
-    epoch: replica.epoch,
-    revision: replica.tree.revision,
-    sequence: replica.tree.sequence,
+    epoch: copy.epoch,
+    revision: copy.tree.revision,
+    sequence: copy.tree.sequence,
     createdAt: new Date(realTime.dateNow()).toISOString(),
     keys: keys.length,
     hasVersions: true,

@@ -1,6 +1,6 @@
 /** `get`, `set`, `delete` and `ls`. */
 
-import type { ReplicaView } from '@quorate/inspect'
+import type { CopyView } from '@quorate/inspect'
 import type { KeyValue, Peer } from '@quorate/peer'
 import { type CopyScope, given, unlessAborted } from '@quorate/peer/internal'
 import { type Command, Option } from 'commander'
@@ -106,7 +106,7 @@ async function get({ output }: CommandContext, keys: Keys, path: string): Promis
   await output.write(`${safeText(shownValue(key.value)).replace(/\n$/, '')}\n`)
 }
 
-function missing({ state }: Peer | ReplicaView, path: string, use = '`quorate ls` lists'): Failure {
+function missing({ state }: Peer | CopyView, path: string, use = '`quorate ls` lists'): Failure {
   const hasChildren = state.local.children(path).names.length > 0
   const hint = hasChildren ? `; there are keys below it, which ${use}` : ''
   return new Failure(exitCodes.notFound, `there is no key ${path}${hint}`)

@@ -1,10 +1,10 @@
 /** `locks` and `release`, for locks, read-write locks, semaphores and elections. */
 
 import {
+  type CopyView,
   findContended,
   keysOfContender,
   type LockKind,
-  type ReplicaView,
   recipeScope,
   viewOf,
 } from '@quorate/inspect'
@@ -63,7 +63,7 @@ export function addLockAdminCommands(program: Command, context: CommandContext):
 
 /** Reads the queues that are not empty, sorted by name. */
 function readQueues(
-  view: ReplicaView,
+  view: CopyView,
   wanted: { readonly name: string | undefined; readonly kind: Kind | undefined },
 ): Contended[] {
   return findContended(view, wanted.name)

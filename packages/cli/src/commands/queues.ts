@@ -1,6 +1,6 @@
 /** `queues`: the counts of all queues, the workers and items of one, and the flags that change it. */
 
-import { type QueueFacts, type ReplicaView, recipeScope, retryFailedItems } from '@quorate/inspect'
+import { type CopyView, type QueueFacts, recipeScope, retryFailedItems } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
 import { queue, queueNames } from '@quorate/recipes'
 import { type Command, InvalidArgumentError, Option } from 'commander'
@@ -83,7 +83,7 @@ async function run(context: CommandContext, name: string | undefined, flags: Fla
   ])
 }
 
-function requireQueue(peer: Peer | ReplicaView, name: string): void {
+function requireQueue(peer: Peer | CopyView, name: string): void {
   if (queueNames(peer).includes(name)) return
   throw new Failure(exitCodes.notFound, `there is no queue ${name}; see \`quorate queues\``)
 }
@@ -108,7 +108,7 @@ function summaryOf(facts: QueueFacts) {
   return { name, waiting, delayed, active, failed, ...Object.fromEntries(applying) }
 }
 
-function faultLines(view: ReplicaView, queues: readonly QueueFacts[], line: CommandLine): string[] {
+function faultLines(view: CopyView, queues: readonly QueueFacts[], line: CommandLine): string[] {
   return warningLines(queues.flatMap((one) => warningsOf(one, view.jobs.time.dateNow(), line)))
 }
 

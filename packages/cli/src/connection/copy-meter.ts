@@ -9,7 +9,7 @@ import { shownBytes } from '../terminal/text.ts'
 export const noticeableMs = 1_000
 
 export function copyProgressOf(peer: Peer): CopyProgress | undefined {
-  return internalsOf(peer)?.replica.own().copyProgress
+  return internalsOf(peer)?.copies.own().copyProgress
 }
 
 export function copyText({ phase, done, total }: CopyProgress): string {

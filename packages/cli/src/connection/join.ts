@@ -4,7 +4,7 @@ import type { Outage } from '@quorate/inspect'
 import { isOnLoopback } from '@quorate/inspect'
 import { type Peer, realTime } from '@quorate/peer'
 import { type CopyScope, internalsOf } from '@quorate/peer/internal'
-import type { Replica } from '@quorate/replicated-state'
+import type { StateCopy } from '@quorate/replicated-state'
 import { pause } from '../deadline.ts'
 import { exitCodes, Failure } from '../failure.ts'
 import type { Output } from '../terminal/output.ts'
@@ -94,7 +94,7 @@ export async function copyOrJoin(
   peer: Peer,
   scope: CopyScope,
   options: JoinOptions,
-): Promise<Replica | undefined> {
+): Promise<StateCopy | undefined> {
   const { timeoutMs, signal, output } = options
   let advancedAt = performance.now()
   const late = new AbortController()
@@ -113,7 +113,7 @@ export async function copyOrJoin(
     const { leader } = peer
     const what = { scope, isLinearizable: true }
     const copy =
-      leader && (await internalsOf(peer)?.replica.copyOf(leader.id, limit, onProgress, what))
+      leader && (await internalsOf(peer)?.copies.copyOf(leader.id, limit, onProgress, what))
     if (copy !== undefined) return copy
   } catch (error) {
     if (error !== late.signal.reason) throw error

@@ -4,11 +4,11 @@
  */
 
 import {
+  type CopyView,
   lookAtOutage,
   newestState,
   type Outage,
   ownState,
-  type ReplicaView,
   viewOf,
 } from '@quorate/inspect'
 import type { Peer } from '@quorate/peer'
@@ -32,7 +32,7 @@ interface ShowOptions extends StaleFlag {
 }
 
 export interface Keys {
-  readonly view: ReplicaView
+  readonly view: CopyView
   readonly isStale: boolean
   /** Adds `isStale` to a JSON result that is stale. */
   readonly marked: <T extends object>(result: T) => T
@@ -99,7 +99,7 @@ async function staleView(
   peer: Peer,
   outage: Outage,
   scope: CopyScope,
-): Promise<ReplicaView> {
+): Promise<CopyView> {
   const state = await newestState(peer, outage, ownState(peer), signal, byteMeter(output), scope)
   if (state === undefined) {
     const { exitCode, message } = noQuorumFailure(peer, outage)

@@ -1,5 +1,5 @@
 /** Warns of the queues and schedules with a recent failure. It reads only the newest failure of each. */
-import { itemsOf, queueFacts, type ReplicaView, scheduleFacts, startOf } from '@quorate/inspect'
+import { type CopyView, itemsOf, queueFacts, scheduleFacts, startOf } from '@quorate/inspect'
 import { queueNames, scheduleNames } from '@quorate/recipes'
 import { readEach, type Warning } from '../stuck-queues.ts'
 import type { CommandLine } from '../terminal/command-line.ts'
@@ -10,7 +10,7 @@ const maxNamed = 10
 
 /** The newest failures come first. */
 export async function failureWarnings(
-  view: ReplicaView,
+  view: CopyView,
   { commandLine, signal }: { readonly commandLine: CommandLine; readonly signal: AbortSignal },
 ): Promise<Warning[]> {
   const nowMs = view.jobs.time.dateNow()

@@ -11,7 +11,7 @@ async function joinWhileCopying(lastStep: number) {
   const peer = await cluster.addPeer({ voter: false })
   let done = 0
   Object.defineProperty(peer.state.session, 'isHeld', { get: () => done === 30 })
-  Object.defineProperty(internalsOf(peer)?.replica.own(), 'copyProgress', {
+  Object.defineProperty(internalsOf(peer)?.copies.own(), 'copyProgress', {
     get: () => {
       done = Math.min(done + 1, lastStep)
       return { phase: 'receiving', done, total: 30 }

@@ -2,8 +2,8 @@
 import {
   childOf,
   type KeyValue,
-  type Replica,
   type SnapshotWriter,
+  type StateCopy,
 } from '@quorate/replicated-state'
 import type { Scope } from '../wire/generated/admin.js'
 
@@ -16,9 +16,9 @@ export const maxScopeNodes = 20_000
 const placeholder = { value: new Uint8Array(0), version: 1, revision: 0 }
 
 /** Returns undefined if the scope is too large. Only a whole subtree includes its queues. */
-export function partIn(replica: Replica, { paths, depth }: Scope): Part {
-  const { tree } = replica
-  const queues = [...(depth === 'subtree' ? replica.queues : [])].filter((queue) =>
+export function partIn(copy: StateCopy, { paths, depth }: Scope): Part {
+  const { tree } = copy
+  const queues = [...(depth === 'subtree' ? copy.queues : [])].filter((queue) =>
     paths.some((path) => path === '/' || `${queue.path}/`.startsWith(`${path}/`)),
   )
   const records = queues.reduce(

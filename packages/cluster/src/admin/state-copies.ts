@@ -6,7 +6,7 @@
  * A plain copy needs no leader, and may be stale. A linearizable copy starts only after a read that
  * the asked peer began once it had the request (invariant S4).
  *
- * The bytes go to the host in notices. They never enter the log or the replica of the requesting
+ * The bytes go to the host in notices. They never enter the log or the copy of the requesting
  * peer, so they cannot affect a read, a lock or an election.
  */
 import {

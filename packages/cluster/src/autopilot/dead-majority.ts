@@ -26,7 +26,7 @@ import { votersHaveDisks } from '../settings/settings.ts'
 import { decodeTags } from '../wire/tags.ts'
 
 /** After this many unanswered heartbeats, the leader looks a voter up in the registry. */
-const silentBeats = 2
+const silentHeartbeats = 2
 
 /** A peer in memory, which cannot come back once its process has ended. */
 interface Tracked {
@@ -123,7 +123,7 @@ export class DeadMajority implements Component {
     if (lease === undefined) return undefined
     const heardAt = this.#voters.map((voter) => (voter === id ? now : lease.acknowledgedAt(voter)))
     const areAnswering = this.#voters.every((voter) => this.#isAnswering(voter, now))
-    return areAnswering ? Math.min(...heardAt) + silentBeats * timing.heartbeatMs : now
+    return areAnswering ? Math.min(...heardAt) + silentHeartbeats * timing.heartbeatMs : now
   }
 
   work(now: Instant): void {
@@ -157,7 +157,7 @@ export class DeadMajority implements Component {
     const { id, timing, election, connections } = this.#parts
     if (voter === id) return true
     const silentMs = election.leaderLease?.silentMs(voter, now) ?? 0
-    return connections.isOpen(voter) && silentMs < silentBeats * timing.heartbeatMs
+    return connections.isOpen(voter) && silentMs < silentHeartbeats * timing.heartbeatMs
   }
 
   /**

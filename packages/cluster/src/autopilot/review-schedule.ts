@@ -3,7 +3,7 @@ import { earliest, type Instant, isDue, type Timing } from '@quorate/kernel'
 import type { VoterPlannerView } from './voter-view.ts'
 
 /** The least time between two extra reviews, in heartbeats. A busy leader takes many more steps. */
-const extraReviewBeats = 0.1
+const extraReviewHeartbeats = 0.1
 
 export class ReviewSchedule {
   readonly #timing: Timing
@@ -79,7 +79,7 @@ export class ReviewSchedule {
     if (!isAnswer) this.isExtra = isEarly && hurry !== undefined && !this.isUrgent
     this.isSole = view.voters.length === 1
     if (hurry !== undefined) {
-      hurry.nextAt = now + extraReviewBeats * this.#timing.heartbeatMs
+      hurry.nextAt = now + extraReviewHeartbeats * this.#timing.heartbeatMs
       hurry.index ??= view.commitIndex
     }
     if (!isAnswer && !this.isExtra) this.#begin(view.commitIndex, now)

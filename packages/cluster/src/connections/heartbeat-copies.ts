@@ -39,7 +39,7 @@ import { encodeFrame, type Part } from '../wire/frame.ts'
 import type { HeartbeatCopy } from '../wire/generated/frame.js'
 
 /** For how many heartbeat intervals copies keep the lease. A relay follows soon afterwards. */
-const copiedBeats = 20
+const copiedHeartbeats = 20
 
 export interface HeartbeatCopiesOptions {
   readonly id: PeerId
@@ -163,7 +163,10 @@ export class HeartbeatCopies {
     const firstMs = isVoter ? Math.max(2 * heartbeatMs, leaseMs / 4) : (leaseMs + heartbeatMs) / 2
     if (ms < firstMs) return false
     // Keep-alives may need a link, so a blocked leader must be replaced well before sessions expire.
-    const lastMs = Math.min(copiedBeats * heartbeatMs, sessionTimeoutMs / 2 - electionTimeoutMs)
+    const lastMs = Math.min(
+      copiedHeartbeats * heartbeatMs,
+      sessionTimeoutMs / 2 - electionTimeoutMs,
+    )
     if (isVoter && ms <= lastMs) return true
     if (ms > sessionBridgeMs(timing)) return false
     // Later copies must not keep a leader that cannot replicate.

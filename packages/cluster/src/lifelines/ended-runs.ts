@@ -13,7 +13,7 @@ interface EndedRun {
   readonly nonce: string
   /** By then, the session has timed out anyway. */
   readonly until: Instant
-  /** The number of the run's session, which this replica may apply only after the evidence. */
+  /** The number of the run's session, which this peer's copy may apply only after the evidence. */
   session?: number
   isReported: boolean
 }

@@ -12,7 +12,7 @@ import type { ClusterParts } from '../routing/parts.ts'
 import type { AskHeard, HeardReply } from '../wire/generated/admin.js'
 
 /** The longest time between two questions of one replica, in heartbeats. */
-export const maxAskBeats = 4
+export const maxAskHeartbeats = 4
 
 export class HeardVoters implements Component {
   readonly #parts: ClusterParts
@@ -37,7 +37,7 @@ export class HeardVoters implements Component {
     const { term, leaderLease } = election
     // A peer of another cluster can ask too, but has no session here.
     if (leaderLease === undefined || state.leading?.sessionOf(from) === undefined) return undefined
-    const until = now + maxAskBeats * timing.heartbeatMs + timing.leaseMs
+    const until = now + maxAskHeartbeats * timing.heartbeatMs + timing.leaseMs
     if (isWaiting) this.#peers.waitsUntil.set(from, until)
     forgetOldest(this.#peers.waitsUntil, maxLearners)
     const asked = this.#asked.get(from)

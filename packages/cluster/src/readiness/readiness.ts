@@ -20,10 +20,10 @@ const tolerancePeriods = 2
 const maxPeriods = 12
 
 /** A check reads every member, so thirty peers that checked often would slow the changes that they wait for. */
-const checkInterval = { firstMs: 5, growth: 1.04, maxBeats: 4 }
+const checkInterval = { firstMs: 5, growth: 1.04, maxHeartbeats: 4 }
 
 /** How many heartbeats after joining this peer may still need to meet all live members. */
-const meetingBeats = 8
+const meetingHeartbeats = 8
 
 const intolerantText =
   'ready() has stopped waiting for the votes to move, so killing older peers now may leave no majority; ' +
@@ -77,7 +77,7 @@ export class Readiness implements Component {
     const until = this.#limitFrom + this.#limitPeriods * safetyPeriodOf(timing)
     const isTolerant = !isMoving && !isSettling && this.#toleratesFailure(now)
     this.isReady = isTolerant || now >= until
-    const maxIntervalMs = checkInterval.maxBeats * timing.heartbeatMs
+    const maxIntervalMs = checkInterval.maxHeartbeats * timing.heartbeatMs
     // The timing may have changed since the last check.
     const intervalMs = Math.min(this.#intervalMs, maxIntervalMs)
     this.#checkAt = Math.min(now + intervalMs, until)
@@ -103,7 +103,7 @@ export class Readiness implements Component {
     return toleratesFailure(
       id,
       seen,
-      now < (this.#joinedAt ?? now) + meetingBeats * timing.heartbeatMs,
+      now < (this.#joinedAt ?? now) + meetingHeartbeats * timing.heartbeatMs,
     )
   }
 }

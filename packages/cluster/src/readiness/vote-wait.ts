@@ -24,7 +24,7 @@ import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
 import { votersHaveDisks } from '../settings/settings.ts'
 import type { HeardReply } from '../wire/generated/admin.js'
-import { type HeardVoters, maxAskBeats } from './heard-voters.ts'
+import { type HeardVoters, maxAskHeartbeats } from './heard-voters.ts'
 
 const valueName = 'awaits-voters'
 
@@ -97,7 +97,7 @@ export class VoteWait implements Component {
   work(now: Instant): void {
     if (!isDue(this.deadline(), now)) return
     const { id, state, election, connections, load, timing } = this.#parts
-    const intervalMs = Math.min(++this.#askedTimes, maxAskBeats) * timing.heartbeatMs
+    const intervalMs = Math.min(++this.#askedTimes, maxAskHeartbeats) * timing.heartbeatMs
     this.#askAt = now + intervalMs
     const { leader } = election
     const voters = state.configuration?.voters

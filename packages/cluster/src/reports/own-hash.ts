@@ -27,8 +27,8 @@ export class OwnHash implements Component {
 
   answer(index: number, now: Instant): HashReply {
     const { replica, appliedIndex, commitIndex } = this.#state
-    // A snapshot replaces the replica.
-    if (this.#hash?.replica !== replica) this.#close()
+    // A snapshot replaces the copy.
+    if (this.#hash?.copy !== replica) this.#close()
     // Below the commit index, an entry may be half applied.
     if (this.#hash === undefined && appliedIndex > 0 && appliedIndex === commitIndex) {
       this.#hash = new KeysHash(replica)

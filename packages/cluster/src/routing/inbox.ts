@@ -19,7 +19,7 @@ export interface InboundState {
   readonly type: 'state'
   readonly message: StateMessage
   /** Whether the message came over pubsub instead of being sent to this peer. */
-  readonly isGossip: boolean
+  readonly isPubsub: boolean
 }
 
 /**
@@ -157,7 +157,7 @@ export class Inbox {
    * Reads a pubsub frame. It may be minutes old, so it proves nothing about process runs or
    * clusters. Only the appends that leaders publish are accepted.
    */
-  readGossip({ from, bytes }: Sent, clusterId: string | undefined): readonly Inbound[] {
+  readPubsub({ from, bytes }: Sent, clusterId: string | undefined): readonly Inbound[] {
     const frame = decodeFrame(bytes)
     if (frame === undefined) return [mark('frame-unreadable')]
     if (frame.bootCounter < this.bootOf(from)) return [mark('frame-of-earlier-boot')]
@@ -167,7 +167,7 @@ export class Inbox {
     return frame.parts.map(({ kind, message: bytes }) => {
       const message = kind === 'state' ? decodeStateMessage(bytes) : undefined
       return message?.type === 'append'
-        ? { type: 'state', message, isGossip: true }
+        ? { type: 'state', message, isPubsub: true }
         : mark('gossip-ignored')
     })
   }
@@ -214,7 +214,7 @@ function decodePart(kind: Part['kind'], bytes: Uint8Array): Inbound | undefined 
   switch (kind) {
     case 'state': {
       const message = decodeStateMessage(bytes)
-      return message && { type: kind, message, isGossip: false }
+      return message && { type: kind, message, isPubsub: false }
     }
     case 'election': {
       const message = decodeElectionMessage(bytes)

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
-import { Replica } from '@quorate/replicated-state'
+import { StateCopy } from '@quorate/replicated-state'
 import { partIn } from '../../src/admin/copy-scope.ts'
 import { contentsOf } from '../../src/auto/meetings/contents.ts'
 
 describe('a replica that has a paused queue and no key', () => {
-  const replica = new Replica()
+  const replica = new StateCopy()
   for (const name of ['mail', 'mails'])
     replica.queues.open(`/recipes/queues/${name}`).setPaused(true)
 

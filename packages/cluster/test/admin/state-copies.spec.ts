@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
-import { Replica, SnapshotReader } from '@quorate/replicated-state'
+import { SnapshotReader, StateCopy } from '@quorate/replicated-state'
 import { maxScopeNodes } from '../../src/admin/copy-scope.ts'
 import {
   copyIdleMs,
@@ -15,7 +15,7 @@ import { memberWith } from '../builder.ts'
 
 /** Returns a replica, and a function that sets one of its keys. */
 function filled() {
-  const replica = new Replica()
+  const replica = new StateCopy()
   const configuration = {
     foundingId: 'f'.repeat(32),
     voters: ['a'],
@@ -42,7 +42,7 @@ function filled() {
   return { replica, set }
 }
 
-function side(replica: Replica, holdsUntil = Number.POSITIVE_INFINITY) {
+function side(replica: StateCopy, holdsUntil = Number.POSITIVE_INFINITY) {
   const sent: AdminMessage[] = []
   const answers: (CopyChunk | undefined)[] = []
   const reads = new Set<number>()
@@ -85,7 +85,7 @@ function side(replica: Replica, holdsUntil = Number.POSITIVE_INFINITY) {
 describe('StateCopies', () => {
   it('sends the state of one index in bounded chunks, despite repeated requests and later writes', () => {
     const { replica, set } = filled()
-    const [asker, server] = [side(new Replica()), side(replica)]
+    const [asker, server] = [side(new StateCopy()), side(replica)]
     const { revision } = replica.tree
     const pieces: Uint8Array[] = []
     for (let offset = 0; !asker.answers.at(-1)?.isLast; offset += pieces.at(-1)!.length) {
@@ -107,9 +107,9 @@ describe('StateCopies', () => {
   })
 
   it('refuses without a state, and for an offset that it has not reached', () => {
-    const asker = side(new Replica())
+    const asker = side(new StateCopy())
     for (const [server, offset] of [
-      [side(new Replica()), 0],
+      [side(new StateCopy()), 0],
       [side(filled().replica), 5],
     ] as const) {
       server.receive(asker.ask(offset))
@@ -121,7 +121,7 @@ describe('StateCopies', () => {
   it('serves a few copies at once, and drops those that are abandoned', () => {
     const server = side(filled().replica)
     const requests = Array.from({ length: maxServedCopies + 1 }, (_, i) =>
-      side(new Replica()).ask(0, i),
+      side(new StateCopy()).ask(0, i),
     ).flat()
     server.receive(requests)
     assert.equal(server.sent.splice(0).length, maxServedCopies)
@@ -131,7 +131,7 @@ describe('StateCopies', () => {
   })
 
   it('repeats a request, and gives up on a silent member', () => {
-    const { copies, ask, sent, answers } = side(new Replica())
+    const { copies, ask, sent, answers } = side(new StateCopy())
     ask(0)
     for (let now = copies.deadline(); now !== undefined; now = copies.deadline()) copies.work(now)
     assert.ok(sent.length > 1)
@@ -146,8 +146,8 @@ describe('StateCopies, for some of the keys', () => {
   })
 
   /** The paths in the copy; undefined if it is refused. */
-  function copied(replica: Replica, what: Partial<CopyRange>, afterChunk = () => {}) {
-    const [asker, server] = [side(new Replica()), side(replica)]
+  function copied(replica: StateCopy, what: Partial<CopyRange>, afterChunk = () => {}) {
+    const [asker, server] = [side(new StateCopy()), side(replica)]
     const pieces: Uint8Array[] = []
     for (let offset = 0; !asker.answers.at(-1)?.isLast; offset += pieces.at(-1)!.length) {
       server.receive(asker.ask(offset, 1, what))
@@ -192,7 +192,7 @@ describe('StateCopies, for some of the keys', () => {
   it('is refused once a replacement may be running, even if the session is alive', () => {
     const server = side(filled().replica, 10)
     const isServedAt = (now: number) => {
-      server.receive(side(new Replica()).ask(0, now, reading('key', '/key/0')))
+      server.receive(side(new StateCopy()).ask(0, now, reading('key', '/key/0')))
       server.copies.onState({ type: 'readable', id: [...server.reads].at(-1)! }, now)
       return server.sent.at(-1)!.copyReply!.index > 0
     }
@@ -209,7 +209,7 @@ describe('StateCopies, for some of the keys', () => {
   })
 
   it('bounds and withdraws the reads that wait for a quorum, and sends stale copies meanwhile', () => {
-    const [asker, server] = [side(new Replica()), side(filled().replica)]
+    const [asker, server] = [side(new StateCopy()), side(filled().replica)]
     for (let copy = 1; copy <= 2 * maxServedReads; copy++) {
       const requests = asker.ask(0, copy, reading('key', '/large'))
       server.receive([...requests, ...requests])

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { mock } from 'node:test'
-import { Replica } from '@quorate/replicated-state'
+import { StateCopy } from '@quorate/replicated-state'
 import { OwnHash } from '../../src/reports/own-hash.ts'
 
 function setUp() {
-  const state = { replica: new Replica({ term: 1, index: 5 }), appliedIndex: 5, commitIndex: 5 }
+  const state = { replica: new StateCopy({ term: 1, index: 5 }), appliedIndex: 5, commitIndex: 5 }
   return { state, own: new OwnHash(state) }
 }
 
@@ -37,7 +37,7 @@ describe("a peer's own hash", () => {
   it('starts again after a snapshot, and never answers for the former replica', () => {
     const { state, own } = setUp()
     own.answer(5, 0)
-    state.replica = new Replica({ term: 1, index: 9 })
+    state.replica = new StateCopy({ term: 1, index: 9 })
     assert.equal(own.answer(5, 1).hash, undefined)
     assert.deepEqual(own.answer(9, 20), { index: 9, firstIndex: 9, isScanning: false, hash: 0 })
   })

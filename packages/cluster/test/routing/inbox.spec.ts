@@ -88,15 +88,15 @@ describe('inbox', () => {
       ],
     })
     const ignored = { type: 'mark', mark: 'gossip-ignored' }
-    assert.deepEqual(new Inbox().readGossip({ from: 'a', bytes }, ours), [
+    assert.deepEqual(new Inbox().readPubsub({ from: 'a', bytes }, ours), [
       ignored,
       ignored,
-      { type: 'state', message: append, isGossip: true },
+      { type: 'state', message: append, isPubsub: true },
       ignored,
       ignored,
     ])
-    assert.deepEqual(new Inbox().readGossip({ from: 'a', bytes }, theirs), [ignored])
-    assert.deepEqual(new Inbox().readGossip({ from: 'a', bytes }, undefined), [ignored])
+    assert.deepEqual(new Inbox().readPubsub({ from: 'a', bytes }, theirs), [ignored])
+    assert.deepEqual(new Inbox().readPubsub({ from: 'a', bytes }, undefined), [ignored])
   })
 
   it('learns no boot counters from pubsub, but drops frames from a run that has ended', () => {
@@ -106,10 +106,10 @@ describe('inbox', () => {
       bytes: encodeFrame({ clusterId: ours, bootCounter, parts: stateParts }),
     })
     inbox.read(sent(2), ours)
-    assert.deepEqual(inbox.readGossip(sent(1), ours), [
+    assert.deepEqual(inbox.readPubsub(sent(1), ours), [
       { type: 'mark', mark: 'frame-of-earlier-boot' },
     ])
-    assert.equal(inbox.readGossip(sent(3), ours)[0]?.type, 'state')
+    assert.equal(inbox.readPubsub(sent(3), ours)[0]?.type, 'state')
     assert.equal(inbox.bootOf('a'), 2)
     assert.deepEqual(
       inbox.read(sent(2), ours).map(({ type }) => type),

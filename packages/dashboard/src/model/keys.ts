@@ -1,5 +1,5 @@
 /** The view of one level of the key tree. */
-import type { Reading, ReplicaView } from '@quorate/inspect'
+import type { CopyView, Reading } from '@quorate/inspect'
 import type { Excerpt, KeyDetails, KeyListing, KeyRow } from '../protocol.ts'
 import { namesBelow, type Range } from './names.ts'
 import { fieldsOf } from './recipe-keys.ts'
@@ -23,7 +23,7 @@ export async function listKeys(reading: Reading, path: string, range: Range): Pr
   return { key, rows, hasMore: names.length > maxRows }
 }
 
-function detailsOf(peer: ReplicaView, path: string, maxBytes: number): KeyDetails | undefined {
+function detailsOf(peer: CopyView, path: string, maxBytes: number): KeyDetails | undefined {
   const key = peer.state.local.get(path)
   if (key === undefined) return undefined
   const { value, version, revision, ttlMs, isContainer } = key
@@ -44,7 +44,7 @@ function detailsOf(peer: ReplicaView, path: string, maxBytes: number): KeyDetail
  * has put in the value, or else the end of its id.
  */
 export function ownerAt(
-  peer: ReplicaView,
+  peer: CopyView,
   path: string,
 ): { name: string | undefined; isDead: boolean } {
   const owner = peer.ownerOf(path)
@@ -58,7 +58,7 @@ export function ownerAt(
   return { name, isDead }
 }
 
-function recordedName({ state }: ReplicaView, path: string, id: string): string | undefined {
+function recordedName({ state }: CopyView, path: string, id: string): string | undefined {
   const key = state.local.get(path)
   const label = Object(key && fieldsOf(key.value).peer)
   return label.id === id && typeof label.name === 'string' ? label.name : undefined

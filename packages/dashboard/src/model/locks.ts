@@ -1,12 +1,12 @@
 /** The view of locks, semaphores and elections, with their holders and waiters. */
 
 import {
+  type CopyView,
   isLockKind,
   type LockKind,
   lockQueue,
   modesOf,
   type Reading,
-  type ReplicaView,
   shownKind,
 } from '@quorate/inspect'
 import { type QueueEntry, recipeKeys } from '@quorate/recipes'
@@ -46,7 +46,7 @@ export async function listLocks(reading: Reading, filter: string): Promise<Listi
   return { rows, hasMore: false }
 }
 
-function contenderOf(peer: ReplicaView, entry: QueueEntry): Contender {
+function contenderOf(peer: CopyView, entry: QueueEntry): Contender {
   const { path, mode, isHolder, since, heldSince } = entry
   const { name = 'no session', isDead } = ownerAt(peer, path)
   return {

@@ -1,15 +1,15 @@
 /**
- * Decides what the views read: this peer's replica while it has a quorum, and otherwise the newest
+ * Decides what the views read: this peer's copy while it has a quorum, and otherwise the newest
  * state that a reachable peer has. It asks other peers only while a browser does, and all browsers
  * share the answers.
  */
 import { performance } from 'node:perf_hooks'
 import { setTimeout as delay } from 'node:timers/promises'
 import {
+  type CopyView,
   lookAtOutage,
   newestState,
   ownState,
-  type ReplicaView,
   type StaleState,
   viewOf,
 } from '@quorate/inspect'
@@ -17,7 +17,7 @@ import { type Peer, type RealTimer, realTime } from '@quorate/peer'
 import type { Fresh, Outage } from '../protocol.ts'
 
 export interface Standing extends Fresh {
-  readonly view: ReplicaView
+  readonly view: CopyView
   readonly outage: Outage | undefined
   /** Undefined if the keys are unknown. */
   readonly state: StaleState | undefined

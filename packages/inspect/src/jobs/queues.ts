@@ -1,4 +1,4 @@
-/** The state of one queue. These functions read only the replica, so they need no quorum. */
+/** The state of one queue. These functions read only the copy, so they need no quorum. */
 import type { QueueItemState } from '@quorate/recipes'
 import {
   type QueueItemStatus,
@@ -9,7 +9,7 @@ import {
   queueItems,
   queueStatus,
 } from '@quorate/recipes/internal'
-import type { ReplicaView } from '../outage/replica-view.ts'
+import type { CopyView } from '../outage/copy-view.ts'
 import { IdleQueues } from './idle-queues.ts'
 
 export interface QueueFacts extends QueueStatus {
@@ -30,9 +30,9 @@ const reasons = {
 }
 
 /** All tools on one peer share what they have seen. */
-const idleQueues = new WeakMap<ReplicaView['members'], IdleQueues>()
+const idleQueues = new WeakMap<CopyView['members'], IdleQueues>()
 
-export function queueFacts(view: ReplicaView, name: string): QueueFacts {
+export function queueFacts(view: CopyView, name: string): QueueFacts {
   const status = { name, ...queueStatus(view, name) }
   // Without a quorum no worker can take an item or record its end, so neither says anything.
   if (view.isStale)
@@ -52,7 +52,7 @@ export function queueFacts(view: ReplicaView, name: string): QueueFacts {
 
 /** Failed items come newest first, and the others in the order in which they run. */
 export function itemsOf(
-  view: ReplicaView,
+  view: CopyView,
   name: string,
   filter: { readonly state: QueueItemState; readonly limit: number; readonly offset?: number },
 ): QueueItemStatus[] {
@@ -60,24 +60,24 @@ export function itemsOf(
 }
 
 /** The item of a dead holder stays active until its session expires, but no handler runs. */
-function isHung(view: ReplicaView, { isOverdue, holder }: QueueItemStatus): boolean {
+function isHung(view: CopyView, { isOverdue, holder }: QueueItemStatus): boolean {
   return isOverdue && !view.isStale && !(holder && view.isDead(holder.id))
 }
 
 /** The first active items. The overdue ones come first, so that `max` does not hide them. */
-export function firstActive(view: ReplicaView, facts: QueueFacts, max: number): QueueItemStatus[] {
+export function firstActive(view: CopyView, facts: QueueFacts, max: number): QueueItemStatus[] {
   const first = itemsOf(view, facts.name, { state: 'active', limit: max })
   return [...facts.overdue, ...first.filter(({ isOverdue }) => !isOverdue)].slice(0, max)
 }
 
 /** The first delayed items. Those in their backoff come first, so that `max` does not hide them. */
-export function firstDelayed(view: ReplicaView, name: string, max: number): QueueItemStatus[] {
+export function firstDelayed(view: CopyView, name: string, max: number): QueueItemStatus[] {
   const first = itemsOf(view, name, { state: 'delayed', limit: max })
   const untried = first.filter(({ error }) => error === undefined)
   return [...queueBackoffs(view, name, max), ...untried].slice(0, max)
 }
 
 /** The groups that have waited longest, each with its reason in words. */
-export function waitingGroups(view: ReplicaView, name: string, max: number) {
+export function waitingGroups(view: CopyView, name: string, max: number) {
   return queueGroups(view, name, max).map((group) => ({ ...group, why: reasons[group.reason] }))
 }

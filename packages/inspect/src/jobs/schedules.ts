@@ -1,7 +1,7 @@
 /** The state of one schedule. */
 import { type ScheduleRun, type ScheduleStatus, scheduleStatus } from '@quorate/recipes'
 import { runDeadline } from '@quorate/recipes/internal'
-import type { ReplicaView } from '../outage/replica-view.ts'
+import type { CopyView } from '../outage/copy-view.ts'
 
 export interface ScheduleFacts extends Omit<ScheduleStatus, 'running'> {
   readonly running:
@@ -15,7 +15,7 @@ export interface ScheduleFacts extends Omit<ScheduleStatus, 'running'> {
   readonly timedOutAt: number | undefined
 }
 
-export function scheduleFacts(view: ReplicaView, name: string): ScheduleFacts {
+export function scheduleFacts(view: CopyView, name: string): ScheduleFacts {
   const status = scheduleStatus(view, name)
   const { next, retry, running, peers, history } = status
   const isDead = running !== undefined && view.isDeadName(running.peer)

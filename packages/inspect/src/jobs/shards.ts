@@ -1,6 +1,6 @@
 /** The owners of one set of shards. */
 import { type ShardMember, type ShardStatus, shardStatus } from '@quorate/recipes'
-import type { ReplicaView } from '../outage/replica-view.ts'
+import type { CopyView } from '../outage/copy-view.ts'
 
 export interface ShardFacts extends ShardStatus {
   readonly members: (ShardMember & { readonly isDead: boolean })[]
@@ -10,7 +10,7 @@ export interface ShardFacts extends ShardStatus {
   readonly stranded: number
 }
 
-export function shardFacts(view: ReplicaView, name: string): ShardFacts {
+export function shardFacts(view: CopyView, name: string): ShardFacts {
   const status = shardStatus(view, name)
   const members = status.members.map((member) => ({ ...member, isDead: view.isDead(member.id) }))
   const own = countShards(members.filter(({ id }) => id === view.id))

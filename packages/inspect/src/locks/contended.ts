@@ -1,7 +1,7 @@
 /** Finds every lock, semaphore and election that has a holder. It reads all of them in one step. */
 import { type QueueEntry, recipeKeys } from '@quorate/recipes'
 import { inLogOrder, listContenders, shortPath } from '@quorate/recipes/internal'
-import type { ReplicaView } from '../outage/replica-view.ts'
+import type { CopyView } from '../outage/copy-view.ts'
 import { isLockKind, type LockKind, lockQueue, modesOf, shownKind } from './lock-queue.ts'
 
 export interface Contended {
@@ -13,7 +13,7 @@ export interface Contended {
 }
 
 /** With `name`, finds only the resources of that name. */
-export function findContended(view: ReplicaView, name?: string): Contended[] {
+export function findContended(view: CopyView, name?: string): Contended[] {
   const ephemeral = view.subtree('/recipes').filter(({ owner }) => owner !== undefined)
   const keyByFolder = new Map(
     ephemeral.map(({ path }) => [path.slice(0, path.lastIndexOf('/')), path]),
@@ -48,7 +48,7 @@ function joinLocks(found: readonly Contended[]): Contended[] {
   })
 }
 
-function queueIn(view: ReplicaView, kind: LockKind, folders: readonly string[]): QueueEntry[] {
+function queueIn(view: CopyView, kind: LockKind, folders: readonly string[]): QueueEntry[] {
   const modes = new Set(modesOf(kind))
   return folders.flatMap((folder) =>
     lockQueue(view, kind, listContenders(view.state, folder, modes)),

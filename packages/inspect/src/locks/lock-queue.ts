@@ -10,7 +10,7 @@ import {
   readWriteRules,
   semaphoreRules,
 } from '@quorate/recipes/internal'
-import type { ReplicaView } from '../outage/replica-view.ts'
+import type { CopyView } from '../outage/copy-view.ts'
 
 /** The recipes that have a wait queue. */
 export type LockKind = Extract<
@@ -42,7 +42,7 @@ export function modesOf(kind: LockKind): string[] {
  * It reads all keys in one step, so that it never shows two holders that did not hold together.
  */
 export function lockQueue(
-  { state }: ReplicaView,
+  { state }: CopyView,
   kind: LockKind,
   contenders: readonly Pick<QueueEntry, 'path' | 'mode'>[],
 ): QueueEntry[] {

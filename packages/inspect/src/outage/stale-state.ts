@@ -2,14 +2,14 @@
 import { decodeTags } from '@quorate/cluster'
 import type { Peer } from '@quorate/peer'
 import { type CopyScope, internalsOf } from '@quorate/peer/internal'
-import type { Replica } from '@quorate/replicated-state'
+import type { StateCopy } from '@quorate/replicated-state'
 import { storeSizeOf } from '../cluster/store.ts'
 import type { Outage, StaleSource, StoreSize } from './outage.ts'
 
 export interface StaleState {
   readonly source: StaleSource
-  /** Undefined if the state is this peer's own replica. */
-  readonly copy: Replica | undefined
+  /** Undefined if the state is this peer's own copy. */
+  readonly copy: StateCopy | undefined
   readonly store: StoreSize
 }
 
@@ -48,7 +48,7 @@ export async function newestState(
     .filter(({ id }) => clusterId === undefined || clusterOf(peer, id) === clusterId)
     .sort((a, b) => (b.revision ?? 0) - (a.revision ?? 0))
   for (const { id, name } of newer.slice(0, maxAsked)) {
-    const copy = await internalsOf(peer)?.replica.copyOf(id, signal, onProgress, { scope })
+    const copy = await internalsOf(peer)?.copies.copyOf(id, signal, onProgress, { scope })
     if (copy === undefined) continue
     const { revision, size: keys } = copy.tree
     const store = { keys, bytes: copy.bytes, maxBytes: copy.limits.storeBytes }

@@ -34,7 +34,7 @@ describe('the faults of a queue that the tools show', function () {
 
   it('come from the copy that a view shows, and span its refreshes', async () => {
     await using other = await createTestCluster({ size: 1, logger })
-    const copy = internalsOf(peer).replica.own().replica
+    const copy = internalsOf(peer).copies.own().replica
     const look = () => queueFacts(viewOf(other.peers[0], undefined, copy), 'jobs')
     assert.deepEqual([look().waiting, look().lacksWorker], [3, false])
     await other.advance(idleAfterMs)

@@ -1,9 +1,9 @@
-/** Reads the state of the cluster's queues, schedules and shards from one peer's replica. */
+/** Reads the state of the cluster's queues, schedules and shards from one peer's copy. */
 
 import {
+  type CopyView,
   Pacer,
   queueFacts,
-  type ReplicaView,
   scheduleFacts,
   shardFacts,
   viewOf,
@@ -26,14 +26,14 @@ export interface JobStates {
 }
 
 export async function readJobStates(peer: Peer): Promise<JobStates> {
-  // A replica that is cut off would report old failures, and every schedule as overdue.
+  // A copy that is cut off would report old failures, and every schedule as overdue.
   if (!peer.quorum.isAvailable) return { queues: [], schedules: [], shardSets: [], omitted: 0 }
   const pacer = new Pacer()
   let omitted = 0
   const view = viewOf(peer)
   async function each<State>(
     names: readonly string[],
-    read: (view: ReplicaView, name: string) => State,
+    read: (view: CopyView, name: string) => State,
     sum: (states: readonly State[]) => State,
   ): Promise<State[]> {
     const states: State[] = []
@@ -55,14 +55,14 @@ export async function readJobStates(peer: Peer): Promise<JobStates> {
   return { queues, schedules, shardSets, omitted }
 }
 
-function queueState(view: ReplicaView, name: string) {
+function queueState(view: CopyView, name: string) {
   const facts = queueFacts(view, name)
   const { waiting, delayed, active, failed, isPaused, lacksWorker, workers, overdue } = facts
   const counts = { waiting, delayed, active, failed, workers: workers.length }
   return { name: labelOf(name), ...counts, overdue: overdue.length, isPaused, lacksWorker }
 }
 
-function scheduleState(view: ReplicaView, name: string) {
+function scheduleState(view: CopyView, name: string) {
   const { next, running, peers, lastRun, lastSuccess } = scheduleFacts(view, name)
   const runningMs = running ? view.jobs.time.dateNow() - running.startedAt.getTime() : 0
   return {
@@ -75,7 +75,7 @@ function scheduleState(view: ReplicaView, name: string) {
   }
 }
 
-function shardState(view: ReplicaView, name: string) {
+function shardState(view: CopyView, name: string) {
   const { count, unowned, own } = shardFacts(view, name)
   return { name: labelOf(name), count, unowned, own }
 }

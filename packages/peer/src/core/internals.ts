@@ -2,7 +2,7 @@
 import type { PeerReport, ReportedRisk } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
 import type { LeaseOutcome, Operation } from '@quorate/replicated-state'
-import { accessTo, type ReplicaAccess } from '../admin/replica-access.ts'
+import { accessTo, type CopyAccess } from '../admin/copy-access.ts'
 import { processWide } from '../async/process-wide.ts'
 import type { OpenGateway, ServerOptions } from '../contract/gateway.ts'
 import type { ClusterView } from '../contract/view.ts'
@@ -10,7 +10,7 @@ import type { PeerComponents } from './components.ts'
 
 export interface PeerInternals {
   readonly nodes: NodeAccess
-  readonly replica: ReplicaAccess
+  readonly copies: CopyAccess
   readonly openGateway: (options: ServerOptions) => Promise<OpenGateway>
   readonly observer: ObserverAccess
 }
@@ -54,7 +54,7 @@ export function registerInternals(
       view: host.cluster,
       restore: (operation, signal) => requests.operate(operation, signal),
     },
-    replica: accessTo(host.cluster, admin),
+    copies: accessTo(host.cluster, admin),
     observer: {
       deferLog: (isDeferred, scope) => host.dispatch({ type: 'defer-log', isDeferred, scope }),
       markPlain: () => host.dispatch({ type: 'leader-work', status: 'never' }),

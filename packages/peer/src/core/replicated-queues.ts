@@ -1,4 +1,4 @@
-/** Implements `peer.jobs.queues` on the peer's own replica, which both hosts keep in this thread. */
+/** Implements `peer.jobs.queues` on the peer's own copy, which both hosts keep in this thread. */
 
 import { assert, optionError } from '@quorate/kernel'
 import type { QueueAction, Step } from '@quorate/replicated-state'

@@ -20,7 +20,7 @@ export function stopGracefully(peer: PeerComponents, retires: boolean): Promise<
     const work = jobs.interrupt()
     if (work !== undefined) await within(peer.host.clock, graceMs, work)
     jobs.stop()
-    // End the session locally first: another peer may take its keys before this replica finds out.
+    // End the session locally first: another peer may take its keys before this peer's copy finds out.
     peer.session.end()
     // Ends the wait of a pending `recover` call.
     peer.quorumWatch.stop()

@@ -22,10 +22,10 @@ export interface SubmitOptions extends AbortOptions {
 
 /** The recipes' access to the replicated queues. It is private: they reach it as `peer.jobs.queues`. */
 export interface QueuePort {
-  /** The queue in this peer's replica. Do not change it, or keep it across an `await`. */
+  /** The queue in this peer's copy. Do not change it, or keep it across an `await`. */
   readonly get: (path: string) => Queue | undefined
   readonly all: () => Iterable<Queue>
-  /** The replica's log time, by which rates count. Only entries advance it. */
+  /** The copy's log time, by which rates count. Only entries advance it. */
   readonly logTime: () => number
   /** The handle of this peer's session, as consumers store it; undefined unless it is held. */
   readonly session: () => number | undefined
@@ -36,7 +36,7 @@ export interface QueuePort {
   /** Enables it, and resolves with the names of the peers that prevent that. */
   readonly enable: (options?: AbortOptions) => Promise<readonly string[]>
   /**
-   * Commits the action, with the errors of any other write. When it resolves, this peer's replica
+   * Commits the action, with the errors of any other write. When it resolves, this peer's copy
    * has applied the entry. The actions of one session apply in the order of these calls.
    */
   readonly submit: (

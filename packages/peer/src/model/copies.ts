@@ -1,7 +1,7 @@
 /**
  * Copies keys, batches and members before the application receives them, so that it cannot modify
- * the replica's versions, values or child names. A modified replica would apply the next operation
- * differently from the other replicas.
+ * the copy's versions, values or child names. A modified copy would apply the next operation
+ * differently from the other copies.
  */
 import { inspect } from 'node:util'
 import type { Member as MemberRecord } from '@quorate/membership'

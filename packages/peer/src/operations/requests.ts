@@ -277,7 +277,7 @@ export class Requests {
   }
 
   /**
-   * A linearizable read: calls `take` once the replica has every write acknowledged before this
+   * A linearizable read: calls `take` once the copy has every write acknowledged before this
    * call.
    */
   read<T>(take: () => T, signal: AbortSignal | undefined): Promise<T> {
@@ -308,7 +308,7 @@ export class Requests {
   }
 
   /**
-   * Resolves when a majority has confirmed this replica's contents. Never rejected for overload.
+   * Resolves when a majority has confirmed this peer's contents. Never rejected for overload.
    */
   confirm(signal: AbortSignal | undefined): Promise<void> {
     const id = this.#nextId()
@@ -319,7 +319,7 @@ export class Requests {
     })
   }
 
-  /** Resolves when this replica has applied a configuration with this target number of voters. */
+  /** Resolves when this peer's copy has applied a configuration with this target number of voters. */
   setVoterCount(voters: number, signal: AbortSignal | undefined): Promise<void> {
     const id = this.#nextId()
     return this.#calls.wait(id, {

@@ -1,6 +1,6 @@
 /**
  * A group of linearizable reads made in one synchronous run. One query to the state machine serves
- * them all, because each reads the replica at the moment the machine declares it up to date.
+ * them all, because each reads the copy at the moment the machine declares it up to date.
  */
 
 /** One waiting caller. */
@@ -45,7 +45,7 @@ export class SharedRead {
     reader.reject(reason)
   }
 
-  /** Reads the replica at the moment the machine declares it up to date. */
+  /** Reads the copy at the moment the machine declares it up to date. */
   take(): void {
     for (const reader of this.#readers) {
       if (reader === undefined) continue

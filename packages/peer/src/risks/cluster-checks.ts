@@ -2,7 +2,7 @@
 import { decodeTags } from '@quorate/cluster'
 import { majority, type PeerId } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import type { Replica } from '@quorate/replicated-state'
+import type { StateCopy } from '@quorate/replicated-state'
 import type { Answer } from './survey.ts'
 import { type Finding, lastingMs } from './table.ts'
 
@@ -66,7 +66,7 @@ export function checkMixedStorage(members: readonly Member[]): Finding[] {
 }
 
 /** For a cluster in memory. A queue that is not converted yet is made of keys. */
-export function checkQueues({ queues, tree }: Replica): Finding[] {
+export function checkQueues({ queues, tree }: StateCopy): Finding[] {
   const hasKeys = (folder: string) => tree.children(folder, { limit: 1 }).length > 0
   const isUsed =
     [...queues].some((one) => !one.isOfScheduler && (one.hasData || one.consumers.size > 0)) ||

@@ -1,6 +1,6 @@
 /**
  * The moment at which this process first has the cluster's current state: its first session has
- * opened, or its first linearizable read is answered. Until then the replica is empty or outdated,
+ * opened, or its first linearizable read is answered. Until then the copy is empty or outdated,
  * and the changes that it applies may be days old. So watches without a cursor start at that moment.
  */
 import type { Requests } from '../operations/requests.ts'

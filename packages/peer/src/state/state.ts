@@ -1,6 +1,6 @@
 /**
  * The cluster's shared keys, as the application sees them. The log orders operations, and each
- * resolves once this peer's replica has applied it. Reads are linearizable, except those on
+ * resolves once this peer's copy has applied it. Reads are linearizable, except those on
  * `local`.
  */
 import type { Clock } from '@quorate/kernel'
@@ -64,7 +64,7 @@ export interface WatchOptions extends AbortOptions {
 }
 
 /**
- * Synchronous reads from this replica. They never go back in time, but may lag behind the leader.
+ * Synchronous reads from this peer's copy. They never go back in time, but may lag behind the leader.
  */
 export interface LocalState {
   get: (path: string) => KeyValue | undefined
@@ -120,7 +120,7 @@ export class State {
     }
   }
 
-  /** This replica's position. Take it before a `get`, and watch from it. */
+  /** This peer's position. Take it before a `get`, and watch from it. */
   get cursor(): Cursor {
     return this.#cluster.watches.cursor
   }
@@ -285,14 +285,14 @@ export class State {
     return await this.#requests.read(take, options.signal)
   }
 
-  /** The id of the peer whose session owns this ephemeral key, according to this replica. */
+  /** The id of the peer whose session owns this ephemeral key, according to this peer's copy. */
   ownerOf(path: string): string | undefined {
     const { tree, sessions } = this.#cluster.state
     const owner = tree.get(checkedPath(path, this.#cluster.limits))?.owner
     return owner === undefined ? undefined : sessions.get(owner)?.id.peer
   }
 
-  /** Resolves when this replica has every write that was acknowledged before this call. */
+  /** Resolves when this peer's copy has every write that was acknowledged before this call. */
   async sync(options: AbortOptions = noOptions): Promise<void> {
     checkOptions(options)
     await this.#requests.read(() => undefined, options.signal)

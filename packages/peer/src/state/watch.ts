@@ -1,5 +1,5 @@
 /**
- * A watch, as an async iterator over the queue that the replica fills. It subscribes on creation
+ * A watch, as an async iterator over the queue that the copy fills. It subscribes on creation
  * rather than on the first `next`, so it misses no change in between. Without a cursor, it delivers
  * nothing until the peer has first caught up.
  */

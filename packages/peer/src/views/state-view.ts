@@ -41,7 +41,7 @@ export interface ByteState {
  * { path } if the stored bytes cannot be decoded.
  */
 export class StateView<Base, Bytes extends ByteState> {
-  /** Synchronous reads from this replica, like `state.local`. */
+  /** Synchronous reads from this peer's copy, like `state.local`. */
   readonly local: {
     readonly get: <Value extends Base = Base>(path: string) => Decoded<KeyValue, Value> | undefined
     readonly children: Bytes['local']['children']

@@ -22,7 +22,7 @@ export interface WorkerSettings {
   readonly lifelineObstacle?: Lifelines['obstacle']
   /** The time origin that both threads share; see `clockFrom`. */
   readonly origin: Instant
-  /** The memory of a `SharedLeases`. */
+  /** The memory of a `SharedDeadlines`. */
   readonly memory: SharedArrayBuffer
 }
 
@@ -81,7 +81,7 @@ export type ToMain =
   /** A bug, a mismatch with the cluster's settings, or sockets that could not be opened. */
   | { readonly type: 'fatal'; readonly error: SerializedError }
 
-/** One part of a snapshot, for a replica that cannot receive every entry. */
+/** One part of a snapshot, for a copy that cannot receive every entry. */
 export interface SnapshotPart {
   readonly type: 'snapshot'
   readonly bytes: Uint8Array

@@ -23,7 +23,7 @@ type Delivery =
   | 'latest'
   /** Dropped if the main thread falls behind. `catchUpNotices` then reports the net change. */
   | 'droppable'
-  /** Not sent, because the main thread learns the same from its own replica. */
+  /** Not sent, because the main thread learns the same from its own copy. */
   | 'derived'
   /** Not queued: marks are sent as sums, and a fatal error is sent at once. */
   | 'separate'

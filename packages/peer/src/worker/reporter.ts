@@ -87,7 +87,7 @@ export class UpdateReporter {
   /** Whether a snapshot, or the entries that followed it, are still being sent. */
   #isCatchingUp = false
   #snapshot: SnapshotSender | undefined
-  /** Whether the main thread's replica belongs to a cluster whose log was discarded. */
+  /** Whether the main thread's copy belongs to a cluster whose log was discarded. */
   #isAbandoned = false
   #statsAt = Number.NEGATIVE_INFINITY
   readonly #syncsMs: number[] = []
@@ -184,7 +184,7 @@ export class UpdateReporter {
     return Math.max(entryBytes, this.#options.host.cluster.state.replica.bytes)
   }
 
-  /** The main thread keeps its replica until a snapshot of the next cluster replaces it. */
+  /** The main thread keeps its copy until a snapshot of the next cluster replaces it. */
   #onAbandoned(): void {
     this.#isAbandoned = true
     this.#isLost = false
@@ -235,7 +235,7 @@ export class UpdateReporter {
     if (!this.#isLost) this.#pendingUpdate ??= this.#gather()
     const entries = this.#entries.take(messageBytesAbout)
     if (this.#entries.isEmpty && !this.#isLost) this.#isCatchingUp = false
-    // The configuration may name another cluster than the main thread's replica belongs to.
+    // The configuration may name another cluster than the main thread's copy belongs to.
     const isCurrent = !this.#isLost && !this.#isAbandoned
     const configuration = isCurrent ? this.#difference.takeConfiguration() : undefined
     const pendingUpdate = this.#takePendingUpdate()

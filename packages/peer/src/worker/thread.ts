@@ -29,7 +29,7 @@ import type {
 } from './messages.ts'
 import type { ThreadNotice } from './notices.ts'
 import { UpdateReporter } from './reporter.ts'
-import { SharedLeases } from './shared-leases.ts'
+import { SharedDeadlines } from './shared-deadlines.ts'
 import { ThreadCalls } from './thread-calls.ts'
 
 type Warning = Extract<ThreadNotice, { type: 'warning' }>
@@ -42,12 +42,12 @@ let onLifeline: ((input: LifelineInput) => void) | undefined
 class Thread {
   readonly reporter: UpdateReporter
   readonly #host: PortsHost
-  readonly #holding: SharedLeases
+  readonly #holding: SharedDeadlines
   readonly #mainThread: MainThreadWatch
   readonly #gateways = new Map<number, OpenGateway>()
   #isStopped = false
 
-  constructor(ports: RuntimePorts, { options }: WorkerSettings, holding: SharedLeases) {
+  constructor(ports: RuntimePorts, { options }: WorkerSettings, holding: SharedDeadlines) {
     const { id, clock, storage, counters } = ports
     const name = options.name ?? defaultName(id)
     this.#holding = holding
@@ -155,7 +155,7 @@ async function open(settings: WorkerSettings): Promise<void> {
   // Only the ports keep the secret, as a key that cannot be inspected.
   const { secret, ...options } = settings.options
   Reflect.deleteProperty(settings.options, 'secret')
-  const holding = new SharedLeases(memory)
+  const holding = new SharedDeadlines(memory)
   // However this thread exits, this runs before its sockets close.
   process.once('exit', () => holding.close())
   if (options.releaseOnExit) skipLookupsInReports()

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { Replica } from '@quorate/replicated-state'
+import { StateCopy } from '@quorate/replicated-state'
 import { createPeer } from '../../src/index.ts'
 import { internalsOf } from '../../src/internal.ts'
 
 const keys = 60_000
-const tree = Object.getPrototypeOf(new Replica().tree)
+const tree = Object.getPrototypeOf(new StateCopy().tree)
 
 /** The most keys that any tree gains in one iteration of the event loop while `start` runs. */
 async function mostKeysInOneTurn(start) {

@@ -137,7 +137,7 @@ class BarrierRounds {
       const round = this.#round
       if (round?.isOpen === true) continue
       if (round?.count !== undefined && round.count !== this.#count) {
-        // This replica may lag, so the round may already be over.
+        // This peer's copy may lag, so the round may already be over.
         await this.#peer.state.sync({ signal })
         if (this.#round?.id !== round.id) continue
         throw countError(this.#name, this.#count, round.count)

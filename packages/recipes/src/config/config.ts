@@ -83,7 +83,7 @@ export class Config<Input, Output> extends ConfigEmitter<Output> implements Asyn
     this.#watch = peer.state.watch(path)
   }
 
-  /** The last valid value that this replica has seen. Do not mutate it. */
+  /** The last valid value that this peer's copy has seen. Do not mutate it. */
   get value(): Output {
     return this.#good.value
   }

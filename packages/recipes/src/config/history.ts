@@ -36,7 +36,7 @@ export function historySteps(
   return { create, delete: paths.slice(0, surplus) }
 }
 
-/** Reads the history from this replica, oldest first. */
+/** Reads the history from this peer's copy, oldest first. */
 export function historyOf(local: KeyState['local'], path: string): ConfigVersion[] {
   return pathsIn(local, path).flatMap((each) => versionOf(local.get(each)) ?? [])
 }

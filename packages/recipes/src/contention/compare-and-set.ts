@@ -3,7 +3,7 @@
  *
  * Safety: the write checks the revision that was read, so it never overwrites an unseen change,
  * even if the key was deleted and recreated. Versions can repeat, but revisions repeat only after a
- * recovery, and then the key is read again. When a write is rejected, the replica has applied the
+ * recovery, and then the key is read again. When a write is rejected, the copy has applied the
  * conflicting change, so the next read sees it. A write with an unknown outcome is never retried.
  *
  * Fairness: the calls of one process run in order, and competing processes take turns (`turn.ts`).

@@ -36,7 +36,7 @@ export function encodeEntry(peer: RecipePeer, attempt: string, data: Json): Uint
   return encodeJson({ attempt, peer: { id: peer.id, name: peer.name }, data })
 }
 
-/** Reads all valid entries below the folder from this replica, in log order. */
+/** Reads all valid entries below the folder from this peer's copy, in log order. */
 export function entriesIn(local: RecipeState['local'], folder: string): TicketEntry[] {
   return local.children(folder).names.flatMap((name) => entryAt(local, `${folder}/${name}`) ?? [])
 }
@@ -62,7 +62,7 @@ export function entryAt(local: RecipeState['local'], path: string): TicketEntry 
   return { path, attempt, peer, data }
 }
 
-/** Returns the path of this attempt's entry, or undefined if this replica has none. */
+/** Returns the path of this attempt's entry, or undefined if this peer's copy has none. */
 export function pathOfAttempt(
   local: RecipeState['local'],
   folder: string,

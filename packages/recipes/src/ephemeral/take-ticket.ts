@@ -22,7 +22,7 @@ export interface TicketRequest {
   readonly modeIn?: ((folder: string, mode: string) => string) | undefined
   /** Builds the key's value, which must contain the unique attempt id. */
   readonly value: (attempt: string) => Uint8Array
-  /** Returns the path of this attempt's key, if this replica has it. */
+  /** Returns the path of this attempt's key, if this peer's copy has it. */
   readonly find: (folder: string, attempt: string) => string | undefined
 }
 

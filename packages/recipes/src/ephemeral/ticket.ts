@@ -1,11 +1,11 @@
 /**
- * This peer's own ephemeral key, from the moment the local replica has it. A lock of several names
+ * This peer's own ephemeral key, from the moment the local copy has it. A lock of several names
  * has one key for each. One transaction created them, so they share a session and a revision.
  *
  * Safety: the peer owns its position exactly while the key exists in the log, and the key is
  * deleted with the session. The session's local deadline passes before the cluster may end it.
  * `status` therefore changes before another contender can be granted, even if no more messages
- * arrive: it checks the clocks, and uses the replica only to detect other removals.
+ * arrive: it checks the clocks, and uses the copy only to detect other removals.
  */
 import { tokenOf } from '@quorate/peer'
 import type { RecipePeer } from '../arguments.ts'
@@ -23,7 +23,7 @@ export class Ticket {
   readonly #session: string
   readonly #revision: number
 
-  /** Must be called in the event-loop iteration in which the replica applied the creation. */
+  /** Must be called in the event-loop iteration in which the copy applied the creation. */
   constructor(peer: RecipePeer, paths: readonly string[], revision: number) {
     const { state } = peer
     this.paths = paths
@@ -44,14 +44,14 @@ export class Ticket {
    * and therefore a higher token.
    *
    * Read it at the grant: `peer.advance` may raise the epoch while a contender waits. The previous
-   * holder read the epoch while its replica still had its key, and this replica has applied that
+   * holder read the epoch while its copy still had its key, and this peer's copy has applied that
    * key's deletion, so it knows at least the same epoch.
    */
   get fencingToken(): bigint {
     return tokenOf(this.#peer.state.cursor.epoch, this.#revision)
   }
 
-  /** The ticket's status, checked against the clocks and this replica on each read. */
+  /** The ticket's status, checked against the clocks and this peer's copy on each read. */
   get status(): TicketStatus {
     const { session } = this.#peer.state
     // A later session owns nothing of this one, and an end reported too early is still final.

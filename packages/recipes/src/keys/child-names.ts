@@ -1,4 +1,4 @@
-/** Reads a range of a folder's names from this replica. */
+/** Reads a range of a folder's names from this peer's copy. */
 import type { ChildrenRange } from '@quorate/peer'
 import type { RecipeState } from '../arguments.ts'
 

@@ -1,5 +1,5 @@
 /**
- * Reads the keys of a wait queue from this replica. Each is a sequential ephemeral key,
+ * Reads the keys of a wait queue from this peer's copy. Each is a sequential ephemeral key,
  * `folder/mode-number`. Its value names the peer, for operators, and the attempt that created it.
  */
 import type { State } from '@quorate/peer'
@@ -68,14 +68,14 @@ export function inLogOrder(a: Contender, b: Contender): number {
   return a.path.slice(-numberLength) < b.path.slice(-numberLength) ? -1 : 1
 }
 
-/** Caches the last listing of each replica, because every waiter reads the same change. */
+/** Caches the last listing of each copy, because every waiter reads the same change. */
 const lastListings = new WeakMap<
   State['local'],
   { readonly at: string; readonly places: Contender[] }
 >()
 
 /**
- * Lists the contenders of these modes below the folder, in log order, from this replica. It reads
+ * Lists the contenders of these modes below the folder, in log order, from this peer's copy. It reads
  * only names, so the result may include a name that has children but is not itself a key.
  */
 export function listContenders(

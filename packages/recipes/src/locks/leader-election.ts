@@ -38,7 +38,7 @@ export interface LeaderElection {
     options?: AbortOptions,
   ) => Promise<Awaited<Result>>
   /**
-   * Yields the current leader and each change, as this replica sees them, or undefined if there is
+   * Yields the current leader and each change, as this peer's copy sees them, or undefined if there is
    * no leader. A slow reader gets only the latest value. Rejects with the reason of the signal.
    */
   observe: (options?: AbortOptions) => AsyncGenerator<QueueEntry | undefined, void, undefined>

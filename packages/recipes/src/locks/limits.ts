@@ -32,9 +32,9 @@ export interface Resource {
   readonly name: string
   /** Describes each part, such as `lock "report"`. Only a joint lock has several. */
   readonly labels: readonly string[]
-  /** Reads a holder of each part from this replica. */
+  /** Reads a holder of each part from this peer's copy. */
   readonly holders: () => readonly QueueEntry[]
-  /** Whether a contender in this replica would block a new caller. */
+  /** Whether a contender in this peer's copy would block a new caller. */
   readonly isBusy: () => boolean
 }
 

@@ -74,7 +74,7 @@ export interface Queued {
   queue: (options?: AbortOptions) => Promise<QueueEntry[]>
   /**
    * Removes all holders, or one `entry` of the queue, and returns the removed entries. The next
-   * waiter acquires at once, but the old holder's signal aborts only when its own replica sees the
+   * waiter acquires at once, but the old holder's signal aborts only when its own copy sees the
    * change. Until then, only the fencing token distinguishes the two.
    */
   forceRelease: (options?: ForceReleaseOptions) => Promise<QueueEntry[]>

@@ -51,7 +51,7 @@ export function permitRule(
     async checkBefore(signal) {
       const known = atEnd(true)
       if (known && (tagOf(state.local, known)?.permits ?? permits) === permits) return
-      // This replica may lag: the conflicting contender may have left, or a new one arrived.
+      // This peer's copy may lag: the conflicting contender may have left, or a new one arrived.
       await state.sync({ signal })
       const first = atEnd(true)
       requireSame(first && tagOf(state.local, first)?.permits)

@@ -1,4 +1,4 @@
-/** Applies the rules of `rules.ts` to the keys of a wait queue in this replica. */
+/** Applies the rules of `rules.ts` to the keys of a wait queue in this peer's copy. */
 import type { RecipeState } from '../arguments.ts'
 import { nearestContenders } from './contenders.ts'
 import type { PlaceInLine } from './permit-line.ts'

@@ -4,7 +4,7 @@
  * it.
  *
  * Invariant: earlier contenders can only be removed, because sequential keys are numbered in log
- * order. A granted contender therefore stays granted at every replica while its key exists.
+ * order. A granted contender therefore stays granted at every copy while its key exists.
  */
 
 /** A contender in a wait queue: a sequential key, ordered by the log. */

@@ -3,7 +3,7 @@
  * served in log order.
  *
  * Safety: a grant depends only on earlier keys (`rules.ts`), which can only be removed. This
- * replica can therefore decide alone. What it has applied is committed. What it has not applied can
+ * copy can therefore decide alone. What it has applied is committed. What it has not applied can
  * only remove a blocker or this contender's own key, which `Ticket.status` covers. No reply,
  * message order or remote clock matters.
  *
@@ -159,7 +159,7 @@ export class WaitQueue {
     return joinTwins(this.#peer.state.local, entries)
   }
 
-  /** Reads the first contender, which is the holder, from this replica. */
+  /** Reads the first contender, which is the holder, from this peer's copy. */
   localHolder(folder: string): QueueEntry | undefined {
     const front = { modes: this.#rule.modes, limit: 1, isFromFront: true }
     const [first] = nearestContenders(this.#peer.state.local, folder, front)
@@ -171,7 +171,7 @@ export class WaitQueue {
     return this.#awaitedFolders.flatMap((folder) => this.localHolder(folder) ?? [])
   }
 
-  /** Whether this replica shows a contender that would block a new one, in the folders of the latest wait. */
+  /** Whether this peer's copy shows a contender that would block a new one, in the folders of the latest wait. */
   isBusy(mode: string): boolean {
     return this.#awaited({ folders: this.#awaitedFolders, mode, signal: undefined }).length > 0
   }

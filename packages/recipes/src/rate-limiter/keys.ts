@@ -83,7 +83,7 @@ export class LimiterKeys {
     this.#timing = timing
   }
 
-  /** Sums the sizes of the keys before this one, or of all keys, on this replica. */
+  /** Sums the sizes of the keys before this one, or of all keys, on this peer's copy. */
   sizeBefore(path?: string): number {
     const end = path?.slice(-numberLength)
     let sum = 0

@@ -8,7 +8,7 @@
  * Safety rests on two rules.
  *
  * 1. A batch issues at most `count` grants, minus the sizes of the keys with lower numbers. The
- *    replica that has applied the batch has also applied the creation of those keys. What it has not
+ *    copy that has applied the batch has also applied the creation of those keys. What it has not
  *    applied can only free grants.
  * 2. A key counts every grant of its batch for `perMs` of true time. Its peer closes the batch, waits
  *    that long by its monotonic clock plus the drift bound, and then deletes the key. Before that, it

@@ -15,7 +15,7 @@ const maxSteps = 512
 /** The latest revision that was seen by each time, oldest first. */
 const records = new PeerCache<Map<number, number>>()
 
-/** Notes the replica's revision. The result gives a time by which a revision had been written. */
+/** Notes the copy's revision. The result gives a time by which a revision had been written. */
 export function noteRevision(state: RecipeState, timing: Timing): (revision: number) => number {
   const { cluster, epoch, revision } = state.cursor
   const stepMs = Math.max(minStepMs, timing.spanMs)

@@ -1,5 +1,5 @@
 /**
- * The keys of a schedule, and how to read them from this replica. Any peer may have written them,
+ * The keys of a schedule, and how to read them from this peer's copy. Any peer may have written them,
  * so a damaged value counts as missing.
  */
 import type { Json } from '@quorate/peer'

@@ -1,4 +1,4 @@
-/** Read-only views of schedules. They read this replica, and need no scheduler and no quorum. */
+/** Read-only views of schedules. They read this peer's copy, and need no scheduler and no quorum. */
 import { checkPeer, type RecipePeer } from '../arguments.ts'
 import { recordIn } from '../keys/json.ts'
 import { recipeKeys } from '../names/recipe-keys.ts'
@@ -51,7 +51,7 @@ export function scheduleNames(peer: RecipePeer): string[] {
   return [...names].sort()
 }
 
-/** Describes a schedule as this replica sees it. An unknown name has no peers and no history. */
+/** Describes a schedule as this peer's copy sees it. An unknown name has no peers and no history. */
 export function scheduleStatus(peer: RecipePeer, name: string): ScheduleStatus {
   checkPeer(peer)
   const { local } = peer.state

@@ -1,6 +1,6 @@
 /**
  * One change of a schedule's keys and queue. It commits only if the record, the run and the history
- * are as this replica had them when it was made. So of two schedulers that decide the same, one fails.
+ * are as this peer's copy had them when it was made. So of two schedulers that decide the same, one fails.
  */
 import type { Json } from '@quorate/peer'
 import { importOf, type QueueAction, type SavedItem } from '@quorate/peer/stateless'

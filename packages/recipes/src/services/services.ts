@@ -54,11 +54,11 @@ export interface Services<T = Json> {
   /** Lists the instances, as up to date as `state.get`. The `available` view answers locally. */
   list: (options?: AbortOptions) => Promise<Instance<T>[]>
   /**
-   * Yields all instances now and after each change that this replica sees. A slow reader gets only
+   * Yields all instances now and after each change that this peer's copy sees. A slow reader gets only
    * the latest list. Ends when the peer stops, and rejects with the reason of `signal`.
    */
   watch: (options?: AbortOptions) => AsyncGenerator<Instance<T>[], void, undefined>
-  /** Picks an instance known to this replica, or returns undefined if there is none. */
+  /** Picks an instance known to this peer's copy, or returns undefined if there is none. */
   pick: (strategy?: PickStrategy) => Instance<T> | undefined
 }
 

@@ -1,6 +1,6 @@
 /**
  * Decides how many shards each member owns, and which free ones it claims. Every member computes
- * this from its own replica, so there is no coordinator. Safety does not depend on it.
+ * this from its own copy, so there is no coordinator. Safety does not depend on it.
  *
  * The larger shares go to the members that joined first. A join therefore raises no other member's
  * share and a departure lowers none, so no shard ever moves between two members that stay.

@@ -66,7 +66,7 @@ export class ShardClaims {
     })
   }
 
-  /** Whether this replica has a key of this member for the shard. */
+  /** Whether this peer's copy has a key of this member for the shard. */
   owns(shard: number): boolean {
     const key = this.#state.local.get(shardPath(this.#context.folder, shard))
     if (key === undefined || key.owner !== this.#owner) return false
@@ -108,7 +108,7 @@ export class ShardClaims {
 
   /** Returns false if nothing is left. */
   async #releaseSome(): Promise<boolean> {
-    // Once the member's key is gone, this replica has every claim that can succeed.
+    // Once the member's key is gone, this peer's copy has every claim that can succeed.
     if (this.#state.local.get(this.#memberPath) !== undefined) {
       await removeKey(this.#state, this.#memberPath, this.sessionId)
       return true

@@ -49,7 +49,7 @@ export async function join(context: ShardsContext, options: JoinOptions): Promis
   }
 }
 
-/** Whether this replica shows the caller's count, or no key at all. */
+/** Whether this peer's copy shows the caller's count, or no key at all. */
 function isOpen({ peer, folder, count }: ShardsContext): boolean {
   const { local } = peer.state
   if (local.get(folder) !== undefined) return countAt(local, folder) === count

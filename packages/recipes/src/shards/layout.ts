@@ -7,7 +7,7 @@ import { decodeOwner, isMemberName, shardOfName } from './keys.ts'
 export class Layout implements Assignment {
   readonly count: number
   readonly owners = new Map<number, string>()
-  /** The revision of the last change that was read. The replica may be ahead of it. */
+  /** The revision of the last change that was read. The copy may be ahead of it. */
   revision = -1
   readonly #members = new Set<string>()
   readonly #folder: string

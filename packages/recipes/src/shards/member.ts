@@ -123,7 +123,7 @@ export class ShardsMembership {
   #wanted(): number[] {
     const { peer, folder } = this.#context
     const shards = shardsToClaim(this.#layout, this.#claims.member)
-    // If the replica already has another owner, the watch is about to report it.
+    // If the copy already has another owner, the watch is about to report it.
     const isFree = (shard: number) => peer.state.local.get(shardPath(folder, shard)) === undefined
     return shards.every(isFree) ? shards : []
   }

@@ -1,7 +1,7 @@
 /**
  * Sends requests to the owner of a key's shard, over `peer.messages`.
  *
- * Safety: the caller's replica may lag, so the receiver decides. It starts the handler only while it
+ * Safety: the caller's copy may lag, so the receiver decides. It starts the handler only while it
  * holds the shard, and releases the shard only when the handler has ended. The caller tries again
  * only if the handler certainly did not run.
  */

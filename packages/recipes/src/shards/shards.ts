@@ -52,7 +52,7 @@ export interface Shards {
   shardOf: (key: string | Uint8Array) => number
   /**
    * Returns the peer that owns the key's shard, or undefined while it has no owner. It reads this
-   * replica, which may lag, so use it for routing only. It follows the count that the owners use.
+   * copy, which may lag, so use it for routing only. It follows the count that the owners use.
    */
   ownerOf: (key: string | Uint8Array) => ShardOwner | undefined
   /**

@@ -1,4 +1,4 @@
-/** Read-only views of shards for tools. They read the local replica, and work on any peer. */
+/** Read-only views of shards for tools. They read the local copy, and work on any peer. */
 import { checkPeer, type RecipePeer } from '../arguments.ts'
 import { entryAt } from '../ephemeral/entry.ts'
 import { recipeKeys, recipePath } from '../names/recipe-keys.ts'

@@ -1,4 +1,4 @@
-/** Waits for a condition on this replica by watching the keys that it depends on. */
+/** Waits for a condition on this peer's copy by watching the keys that it depends on. */
 
 import type { WatchOptions } from '@quorate/peer'
 import type { RecipePeer } from '../arguments.ts'

@@ -1,4 +1,4 @@
-/** The wait of a loop that checks this replica, acts, and waits again. */
+/** The wait of a loop that checks this peer's copy, acts, and waits again. */
 import { onAbort, type RealTime, realTime } from '@quorate/peer'
 import type { RecipeState } from '../arguments.ts'
 import { untilSlice } from './time-slices.ts'

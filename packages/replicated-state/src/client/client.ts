@@ -1,12 +1,12 @@
 /**
  * Tracks the local session's operations from the application's call to the result. Operations get
- * consecutive sequence numbers when first sent, and are sent again until the local replica has
+ * consecutive sequence numbers when first sent, and are sent again until the local copy has
  * applied them. Each result is accurate: applied with this result, refused with this error, or,
  * once the session's end is in the log, not applied (invariant S3).
  */
 import { type Instant, minWindowBytes, SendWindow, type Timing } from '@quorate/kernel'
 import type { NotAppliedReason, Operation, OperationResult, Submission } from '../kv/operation.ts'
-import type { Replica } from '../kv/replica.ts'
+import type { StateCopy } from '../kv/state-copy.ts'
 import {
   type Limits,
   maxMessagesInFlight,
@@ -48,12 +48,12 @@ export interface ClientOptions {
   readonly state: {
     readonly sessions: Pick<Sessions, 'size'>
     readonly limits: Limits
-    readonly replica: Replica
+    readonly replica: StateCopy
   }
 }
 
 /** For how many heartbeats the retry of a large batch waits while entries are being applied. */
-const queuedBeats = 24
+const queuedHeartbeats = 24
 
 export class Client {
   /** While true, no operation leaves the queue. */
@@ -64,7 +64,7 @@ export class Client {
   #queuedBytes = 0
   /** The session in which operations may be sent now. */
   #current: SessionOperations | undefined
-  /** Sessions that have ended locally, but whose end the local replica has not applied yet. */
+  /** Sessions that have ended locally, but whose end the local copy has not applied yet. */
   readonly #fenced = new Map<SessionHandle, SessionOperations>()
   #inFlightWeight = 0
   /**
@@ -77,7 +77,7 @@ export class Client {
   /** Holds each operation once, from its first sending over the current route until it is settled. */
   readonly #window: SendWindow
   #lastInWindow = 0
-  /** When the local replica last applied an entry of any session, and when one of this session. */
+  /** When the local copy last applied an entry of any session, and when one of this session. */
   #appliedAt: Instant = Number.NEGATIVE_INFINITY
   #settledAt: Instant | undefined
   /** When the retry timer last restarted: an operation was settled, or the first one was sent. */
@@ -145,7 +145,7 @@ export class Client {
     this.#fenced.set(pending.handle, pending)
   }
 
-  /** Emits the results that are known now that the local replica has applied more entries. */
+  /** Emits the results that are known now that the local copy has applied more entries. */
   onApplied(sessions: Sessions, now: Instant): void {
     this.#appliedAt = now
     if (this.#current !== undefined) this.#settle(this.#current, sessions, now)
@@ -353,7 +353,7 @@ export class Client {
     const isQueued = isMoving && this.#window.bytesInFlight > targetRetryBytes
     return Math.max(
       onceMs * 2 ** Math.min(this.#stalls, 3),
-      isQueued ? queuedBeats * heartbeatMs : 0,
+      isQueued ? queuedHeartbeats * heartbeatMs : 0,
     )
   }
 

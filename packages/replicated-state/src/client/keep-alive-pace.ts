@@ -5,14 +5,14 @@
 import { safetyPeriodOf, type Timing } from '@quorate/kernel'
 
 /** A keep-alive may be this many heartbeat intervals early. A learner gets every third heartbeat. */
-const earlyBeats = 3
+const earlyHeartbeats = 3
 
 /** Limits how much later a learner notices that its leader is silent. */
 const maxReplacedHeartbeats = 3
 
 /** From how long after a keep-alive the next one leaves with a heartbeat. */
 export function earliestPauseMs(intervalMs: number, { heartbeatMs }: Timing): number {
-  return Math.max(intervalMs - earlyBeats * heartbeatMs, heartbeatMs / 2)
+  return Math.max(intervalMs - earlyHeartbeats * heartbeatMs, heartbeatMs / 2)
 }
 
 /**

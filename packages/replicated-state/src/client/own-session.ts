@@ -162,7 +162,7 @@ export class OwnSession {
     this.#number++
   }
 
-  /** Called when the local replica has applied the opening of a session. */
+  /** Called when the local copy has applied the opening of a session. */
   onSessionOpened(session: Session, now: Instant): void {
     if (!isSameSession(session.id, this.#id())) return
     if (this.#phase === 'none' || this.#phase === 'opening')

@@ -1,6 +1,6 @@
 /**
  * This peer's linearizable reads (ReadIndex, Raft §6.4). The leader confirms that it still leads
- * and returns an index. The read runs locally once the replica has applied that index (invariant
+ * and returns an index. The read runs locally once the copy has applied that index (invariant
  * S4). A read only joins a request that is sent after the read arrived.
  */
 import type { Boot, Instant, Timing } from '@quorate/kernel'
@@ -92,7 +92,7 @@ export class Reads {
     this.#retry(Number.POSITIVE_INFINITY)
   }
 
-  /** Releases the reads whose index the local replica has applied. */
+  /** Releases the reads whose index the local copy has applied. */
   onApplied(appliedIndex: number): void {
     for (const [request, { offered }] of this.#asked) {
       if (offered !== undefined && offered <= appliedIndex) this.onReply(request, offered)

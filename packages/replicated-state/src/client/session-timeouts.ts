@@ -51,7 +51,7 @@ export class SessionTimeouts {
 
   /** The grant as of the last applied entry. */
   get grant(): Grant {
-    return this.#decode(this.#store.replica.configuration?.configuration)?.timing ?? this.#timing
+    return this.#decode(this.#store.copy.configuration?.configuration)?.timing ?? this.#timing
   }
 
   /** Whether this peer may count only on what an acknowledgement grants. */
@@ -65,7 +65,7 @@ export class SessionTimeouts {
    */
   grantTo(holder: PeerId): Grant | undefined {
     const maxMs = this.#limits?.maxGrantMs(holder)
-    const applied = this.#decode(this.#store.replica.configuration?.configuration)
+    const applied = this.#decode(this.#store.copy.configuration?.configuration)
     if (maxMs === undefined && applied?.features.includes('reconfigure') !== true) return undefined
     const { sessionTimeoutMs, driftBound } = applied?.timing ?? this.#timing
     return { sessionTimeoutMs: Math.min(sessionTimeoutMs, maxMs ?? sessionTimeoutMs), driftBound }

@@ -5,12 +5,12 @@
  * changes nothing.
  */
 import { type Instant, RepeatedRequests, type Timing } from '@quorate/kernel'
-import type { Replica } from '../kv/replica.ts'
+import type { StateCopy } from '../kv/state-copy.ts'
 import type { Outbox } from '../outbox.ts'
 import type { LeaderRoute } from './leader-route.ts'
 
 /** The latest applied configuration and its log index. */
-type Applied = NonNullable<Replica['configuration']>
+type Applied = NonNullable<StateCopy['configuration']>
 
 interface VoterCountRequest {
   readonly seats: number

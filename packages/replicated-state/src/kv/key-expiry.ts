@@ -14,7 +14,7 @@
 import { type Instant, safetyPeriodOf, type Timing } from '@quorate/kernel'
 import { maxLogTime } from '../limits.ts'
 import type { LogTime } from '../log/entry.ts'
-import type { Replica } from './replica.ts'
+import type { StateCopy } from './state-copy.ts'
 
 export interface KeyExpiryOptions {
   readonly timing: Timing
@@ -57,15 +57,15 @@ export class KeyExpiry {
   }
 
   /** The reason to append an `expire-keys` entry now; undefined if none is due. */
-  cause(replica: Replica, now: Instant): 'keys-expired' | 'log-time-noted' | undefined {
-    const deadline = this.deadline(replica)
-    const first = replica.tree.nextExpiry
+  cause(copy: StateCopy, now: Instant): 'keys-expired' | 'log-time-noted' | undefined {
+    const deadline = this.deadline(copy)
+    const first = copy.tree.nextExpiry
     if (deadline === undefined || first === undefined || now < deadline) return undefined
     return first.at < this.#time(now) ? 'keys-expired' : 'log-time-noted'
   }
 
   /** Undefined if no key has a time to live, or if an `expire-keys` entry is in flight. */
-  deadline({ tree, last }: Replica): Instant | undefined {
+  deadline({ tree, last }: StateCopy): Instant | undefined {
     const first = tree.nextExpiry
     if (first === undefined || last.index < this.#last.index) return undefined
     return Math.min(this.#dueAt(first.at), this.#notedAt + safetyPeriodOf(this.#timing))

@@ -10,7 +10,7 @@
 import type { LogTime, SessionHandle } from '../log/entry.ts'
 import { maxPagedValueBytes, maxRowsPerPage, Page } from './page.ts'
 
-/** An immutable version of a key; a change replaces it. The value belongs to the replica. */
+/** An immutable version of a key; a change replaces it. The value belongs to the copy. */
 export interface KeyValue {
   readonly path: string
   readonly value: Uint8Array

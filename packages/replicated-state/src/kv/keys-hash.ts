@@ -1,5 +1,5 @@
 /**
- * Hashes a replica's keys, queues and revision at each log index from now on, so that busy peers can be
+ * Hashes a copy's keys, queues and revision at each log index from now on, so that busy peers can be
  * compared at one index. The hash is a sum over the keys: one scan adds up those at the start, and
  * each later change subtracts the old key and adds the new one. It detects accidents, not attacks.
  *
@@ -8,7 +8,7 @@
 import { Queue } from '../queue.ts'
 import { asKey, keyListsOf } from '../queues/hashed.ts'
 import type { KeyList, KeyValue } from './key-table.ts'
-import type { Replica } from './replica.ts'
+import type { StateCopy } from './state-copy.ts'
 import { bytesOfKey } from './tree.ts'
 
 /** The sum of two hashes is still exact. */
@@ -23,7 +23,7 @@ const maxIndexes = 2 ** 20
 type Change = { readonly key: KeyValue; readonly sign: 1 | -1 } | number
 
 export class KeysHash {
-  readonly replica: Replica
+  readonly copy: StateCopy
   #firstIndex: number
   readonly #unscanned: KeyList[]
   #position = 0
@@ -34,18 +34,18 @@ export class KeysHash {
   /** For each index from `firstIndex`, its hash without `scannedSum`. */
   readonly #sums: number[]
 
-  /** The replica must have no half-applied entry, and no other open hash. */
-  constructor(replica: Replica) {
-    const { tree, queues } = replica
+  /** The copy must have no half-applied entry, and no other open hash. */
+  constructor(copy: StateCopy) {
+    const { tree, queues } = copy
     // The sequence is 0 until a queue is used, which needs a release that hashes it.
     const counters = () => tree.revision + queues.totals.sequence
-    this.replica = replica
-    this.#firstIndex = replica.last.index
+    this.copy = copy
+    this.#firstIndex = copy.last.index
     this.#unscanned = [tree.list(), ...keyListsOf(queues.list())]
     this.#sums = [counters() % modulus]
     tree.observe((key, sign) => this.#enqueue({ key, sign }))
     queues.totals.observer = (path, one, sign) => this.#enqueue({ key: asKey(path, one), sign })
-    replica.onEntry = () => this.#enqueue(counters())
+    copy.onEntry = () => this.#enqueue(counters())
   }
 
   /** No earlier log index has a hash. */
@@ -66,7 +66,7 @@ export class KeysHash {
     return this.#waitingBytes > maxWaitingBytes
   }
 
-  /** Returns undefined until the replica and `work` have reached this log index. */
+  /** Returns undefined until the copy and `work` have reached this log index. */
   at(index: number): number | undefined {
     const sum = this.#sums[index - this.#firstIndex]
     return sum === undefined || this.isScanning ? undefined : add(sum, this.#scannedSum)
@@ -97,9 +97,9 @@ export class KeysHash {
   }
 
   close(): void {
-    this.replica.tree.observe(undefined)
-    this.replica.queues.totals.observer = undefined
-    this.replica.onEntry = undefined
+    this.copy.tree.observe(undefined)
+    this.copy.queues.totals.observer = undefined
+    this.copy.onEntry = undefined
   }
 
   #enqueue(change: Change): void {

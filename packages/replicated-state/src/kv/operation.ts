@@ -66,7 +66,7 @@ export interface StepOutcome {
   readonly sum?: string
 }
 
-/** The outcome of applying an operation. It is the same on every replica. */
+/** The outcome of applying an operation. It is the same on every copy. */
 export type Outcome =
   | {
       readonly ok: true

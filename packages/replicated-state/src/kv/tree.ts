@@ -71,7 +71,7 @@ export class Tree {
   /**
    * The approximate memory that the keys use. Each key counts its value plus 256 bytes. Each key
    * and each implicit parent also counts two bytes per path character plus 256 bytes. The total
-   * depends only on the keys, so it is the same on every replica.
+   * depends only on the keys, so it is the same on every copy.
    */
   get bytes(): number {
     return this.#shown?.bytes ?? this.#bytes + this.#keys.size * keyBytes + this.#keys.valueBytes

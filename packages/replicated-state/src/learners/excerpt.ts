@@ -6,7 +6,7 @@
  * it, because the entry's outcome may depend on other keys.
  */
 import type { PeerId } from '@quorate/kernel'
-import { Replica } from '../kv/replica.ts'
+import { StateCopy } from '../kv/state-copy.ts'
 import type { Tree } from '../kv/tree.ts'
 import type { EncodedSnapshot } from '../log/store.ts'
 import { Session } from '../sessions/sessions.ts'
@@ -23,14 +23,14 @@ const maxExcerptChildren = 256
  * slash all keys directly below it. Returns undefined if those are too many.
  */
 export function excerptOf(
-  whole: Replica,
+  whole: StateCopy,
   peer: PeerId,
   scope: string,
 ): EncodedSnapshot | undefined {
   const { tree, sessions, last, configuration } = whole
   const paths = scope.split('\n', maxScopePaths).flatMap((path) => selected(tree, path))
   if (configuration === undefined || paths.includes(undefined)) return undefined
-  const excerpt = new Replica(last)
+  const excerpt = new StateCopy(last)
   excerpt.configuration = configuration
   excerpt.tree.revision = tree.revision
   excerpt.terms.starts.push(...whole.terms.starts)

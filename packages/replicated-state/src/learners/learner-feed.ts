@@ -28,7 +28,7 @@ export interface LearnerFeedOptions {
 }
 
 /** For how many heartbeats a joining peer stays on the stream. */
-const joiningBeats = 10
+const joiningHeartbeats = 10
 
 export class LearnerFeed {
   readonly #options: LearnerFeedOptions
@@ -41,8 +41,8 @@ export class LearnerFeed {
   begin(peer: PeerId, progress: Progress, now: Instant): void {
     const { learners, store, timing, publication } = this.#options
     // A joining peer subscribes only now, so it would miss the entry that opens its session.
-    if (progress.feed === 'first-stream' && store.replica.sessions.of(peer) === undefined) {
-      progress.streamedUntil = now + joiningBeats * timing.heartbeatMs
+    if (progress.feed === 'first-stream' && store.copy.sessions.of(peer) === undefined) {
+      progress.streamedUntil = now + joiningHeartbeats * timing.heartbeatMs
     }
     progress.feed = 'stream'
     if (!learners.isListening(peer) || now < progress.streamedUntil || publication.isPaused) return

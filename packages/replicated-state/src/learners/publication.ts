@@ -20,7 +20,7 @@ export interface PublicationOptions {
 }
 
 /** For how many heartbeats a pause outlasts the traffic that caused it. */
-const pausedBeats = 20
+const pausedHeartbeats = 20
 
 export class Publication {
   readonly #options: PublicationOptions
@@ -51,7 +51,7 @@ export class Publication {
 
   pause(now: Instant): void {
     this.#pausedAfter ??= this.#upTo
-    this.#pausedUntil = now + pausedBeats * this.#options.timing.heartbeatMs
+    this.#pausedUntil = now + pausedHeartbeats * this.#options.timing.heartbeatMs
   }
 
   /**

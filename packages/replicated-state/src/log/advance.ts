@@ -27,10 +27,10 @@ export function hasReached(actual: Counters, wanted: Counters): boolean {
   )
 }
 
-/** The leader's log and replica. */
+/** The leader's log and copy. */
 interface Progress {
   readonly log: { readonly last: { readonly index: number } }
-  readonly replica: {
+  readonly copy: {
     readonly last: { readonly index: number }
     readonly tree: { readonly revision: number }
   }
@@ -38,14 +38,14 @@ interface Progress {
 
 /**
  * The fields of the configuration that raises the counters. Its revision is above any that the
- * earlier entries can reach, so a replica's revision shows whether it has applied this one.
+ * earlier entries can reach, so a copy's revision shows whether it has applied this one.
  */
 export function advanced(
   before: Configuration,
   { epoch, revision, sequence }: Counters,
-  { log, replica }: Progress,
+  { log, copy }: Progress,
 ): Pick<Configuration, 'epoch' | 'floor'> {
-  const next = replica.tree.revision + (log.last.index - replica.last.index) + 1
+  const next = copy.tree.revision + (log.last.index - copy.last.index) + 1
   const floor = {
     revision: Math.max(revision, next),
     sequence: Math.max(sequence, before.floor?.sequence ?? 0),

@@ -1,7 +1,7 @@
 /** Rebuilds the log and the state from what storage held at start. */
 import { assert, type Stored } from '@quorate/kernel'
-import { Replica } from '../kv/replica.ts'
 import { atOnce, type Sliced } from '../kv/sliced.ts'
+import { StateCopy } from '../kv/state-copy.ts'
 import {
   deletedKeysPerTurn,
   keysPerTurn,
@@ -18,7 +18,7 @@ import { Log } from './log.ts'
 
 interface Restored {
   readonly log: Log
-  readonly replica: Replica
+  readonly copy: StateCopy
   readonly snapshotBytes: number
 }
 
@@ -40,7 +40,7 @@ export function* preload(stored: Stored, options: RestartOptions): Sliced<void> 
 /** Takes the result of `preload`, or else does that work without a pause. */
 export function restore(stored: Stored | undefined, options: RestartOptions): Restored {
   if (stored === undefined)
-    return { log: new Log(), replica: new Replica(nowhere, options.limitsOf), snapshotBytes: 0 }
+    return { log: new Log(), copy: new StateCopy(nowhere, options.limitsOf), snapshotBytes: 0 }
   const restored = preloaded.get(stored) ?? atOnce(rebuild(stored, options))
   preloaded.delete(stored)
   return restored
@@ -48,15 +48,15 @@ export function restore(stored: Stored | undefined, options: RestartOptions): Re
 
 function* rebuild(stored: Stored, { limitsOf, compaction }: RestartOptions): Sliced<Restored> {
   const parts = storedSnapshot(stored.values)
-  const replica = parts ? yield* read(parts, limitsOf) : new Replica(nowhere, limitsOf)
+  const copy = parts ? yield* read(parts, limitsOf) : new StateCopy(nowhere, limitsOf)
   const log = new Log()
-  log.reset(replica.last, replica.configuration, replica.terms)
+  log.reset(copy.last, copy.configuration, copy.terms)
   const silentCount = countSilentlyReplayed(stored.entries, compaction?.retoldEntries)
-  yield* restoreEntries(stored, log, replica, stored.firstIndex + silentCount - 1)
-  return { log, replica, snapshotBytes: new Rope(parts ?? []).length }
+  yield* restoreEntries(stored, log, copy, stored.firstIndex + silentCount - 1)
+  return { log, copy, snapshotBytes: new Rope(parts ?? []).length }
 }
 
-function* read(parts: readonly Uint8Array[], limitsOf: LimitsOf | undefined): Sliced<Replica> {
+function* read(parts: readonly Uint8Array[], limitsOf: LimitsOf | undefined): Sliced<StateCopy> {
   const reader = new SnapshotReader(parts, keysPerTurn, limitsOf)
   for (; !reader.isDone; yield keysPerTurn) reader.work()
   assert(reader.result !== undefined, 'a stored snapshot can be read')
@@ -67,10 +67,10 @@ function* read(parts: readonly Uint8Array[], limitsOf: LimitsOf | undefined): Sl
 function* restoreEntries(
   { entries, firstIndex }: Stored,
   log: Log,
-  replica: Replica,
+  copy: StateCopy,
   lastSilentIndex: number,
 ): Sliced<void> {
-  const { last } = replica
+  const { last } = copy
   for (let i = 0; i < entries.length; i++) {
     const bytes = entries[i] as Uint8Array
     // An empty entry marks where the log was cut off; see `Store.install`.
@@ -89,7 +89,7 @@ function* restoreEntries(
     if (encoded.commit >= index) continue
     log.restoredCommit = Math.max(log.restoredCommit, encoded.commit)
     const upTo = Math.min(encoded.commit, lastSilentIndex)
-    if (replica.last.index < upTo) yield* replayTo(upTo, log, replica)
+    if (copy.last.index < upTo) yield* replayTo(upTo, log, copy)
   }
 }
 
@@ -108,13 +108,13 @@ function countSilentlyReplayed(
 }
 
 /** Applies entries without emitting: no lease or watch exists yet. The entries stay in the log. */
-function* replayTo(index: number, log: Log, replica: Replica): Sliced<void> {
-  for (; replica.last.index < index; yield 1) {
-    const entry = log.entry(replica.last.index + 1) as Entry
-    if (replica.countImplied(entry) <= deletedKeysPerTurn) replica.apply(entry)
-    else yield* replica.applyInSlices(entry, keysPerTurn)
-    replica.takeNews()
-    replica.takeLeaseEvents()
-    log.applied(replica.last.index)
+function* replayTo(index: number, log: Log, copy: StateCopy): Sliced<void> {
+  for (; copy.last.index < index; yield 1) {
+    const entry = log.entry(copy.last.index + 1) as Entry
+    if (copy.countImplied(entry) <= deletedKeysPerTurn) copy.apply(entry)
+    else yield* copy.applyInSlices(entry, keysPerTurn)
+    copy.takeNews()
+    copy.takeLeaseEvents()
+    log.applied(copy.last.index)
   }
 }

@@ -7,8 +7,8 @@
  */
 import { assert, type StorageRecord, type Stored } from '@quorate/kernel'
 import type { ChangeBatch } from '../kv/edit.ts'
-import { Replica, type SessionEvent } from '../kv/replica.ts'
 import type { Sliced } from '../kv/sliced.ts'
+import { type SessionEvent, StateCopy } from '../kv/state-copy.ts'
 import type { LeaseEvent } from '../leases/leases.ts'
 import {
   deletedKeysPerTurn,
@@ -82,9 +82,9 @@ export class Store {
   readonly #onLease: StoreOptions['onLease']
   readonly #compaction: Compaction
   readonly #isDurable: boolean
-  /** Derives a replica's limits from its configuration. */
+  /** Derives a copy's limits from its configuration. */
   readonly limitsOf: LimitsOf | undefined
-  #replica: Replica
+  #copy: StateCopy
   #commitIndex: number
   #snapshotStorage: SnapshotStorage
   #followerSnapshot: EncodedSnapshot | undefined
@@ -103,10 +103,10 @@ export class Store {
     this.#compaction = compaction
     this.#isDurable = isDurable
     this.limitsOf = limitsOf
-    const { log, replica, snapshotBytes } = restore(restored, options)
+    const { log, copy, snapshotBytes } = restore(restored, options)
     this.log = log
-    this.#replica = replica
-    this.#commitIndex = replica.last.index
+    this.#copy = copy
+    this.#commitIndex = copy.last.index
     this.#storedSnapshotBytes = snapshotBytes
     this.persistence = new Persistence(outbox, this.log.last.index)
     this.#snapshotStorage = new SnapshotStorage(this.persistence, restored)
@@ -116,8 +116,8 @@ export class Store {
     else this.commitTo(this.#commitIndex)
   }
 
-  get replica(): Replica {
-    return this.#replica
+  get copy(): StateCopy {
+    return this.#copy
   }
 
   get commitIndex(): number {
@@ -125,7 +125,7 @@ export class Store {
   }
 
   get appliedIndex(): number {
-    return this.#replica.last.index
+    return this.#copy.last.index
   }
 
   /** Appends an entry created by this peer, stamped with the current commit index. */
@@ -144,7 +144,7 @@ export class Store {
     if (index <= this.#commitIndex && this.appliedIndex >= this.#commitIndex) return false
     assert(index <= this.log.last.index, 'only entries that are held can be committed')
     this.#commitIndex = Math.max(this.#commitIndex, index)
-    assert(!this.#replica.isExcerpt, 'no entry is applied to an excerpt')
+    assert(!this.#copy.isExcerpt, 'no entry is applied to an excerpt')
     if (!this.#isBehind) this.#applyCommitted()
     return true
   }
@@ -154,13 +154,13 @@ export class Store {
     const share = this.#compaction.deletedKeysPerTurn ?? deletedKeysPerTurn
     for (let left = share; this.appliedIndex < this.#commitIndex && left >= 0; ) {
       const entry = this.log.entry(this.appliedIndex + 1) as Entry
-      const count = this.#sliced === undefined ? this.#replica.countImplied(entry) : share + 1
+      const count = this.#sliced === undefined ? this.#copy.countImplied(entry) : share + 1
       left -= count
       if (count <= share) {
-        this.#onApplied(this.#replica.apply(entry))
+        this.#onApplied(this.#copy.apply(entry))
         continue
       }
-      this.#sliced ??= this.#replica.applyInSlices(entry, share)
+      this.#sliced ??= this.#copy.applyInSlices(entry, share)
       const slice = this.#sliced.next()
       if (slice.done !== true) break
       this.#sliced = undefined
@@ -172,8 +172,8 @@ export class Store {
   #onApplied(batch: ChangeBatch | undefined): void {
     this.log.applied(this.appliedIndex)
     if (batch !== undefined) this.#outbox.emit({ type: 'applied', batch })
-    for (const event of this.#replica.takeNews()) this.#onSessionEvent(event)
-    for (const event of this.#replica.takeLeaseEvents()) this.#onLease?.(event)
+    for (const event of this.#copy.takeNews()) this.#onSessionEvent(event)
+    for (const event of this.#copy.takeLeaseEvents()) this.#onLease?.(event)
   }
 
   /**
@@ -249,7 +249,7 @@ export class Store {
 
   #make(purpose: PendingSnapshot['purpose']): void {
     if (purpose !== 'follower') this.#snapshotStorage.begin()
-    this.#pendingSnapshot = { purpose, writer: new SnapshotWriter(this.#replica, this) }
+    this.#pendingSnapshot = { purpose, writer: new SnapshotWriter(this.#copy, this) }
     this.#writeSnapshot()
   }
 
@@ -307,8 +307,8 @@ export class Store {
   }
 
   /** Installs the state that these snapshot parts hold. */
-  install(replica: Replica, parts: readonly Uint8Array[]): void {
-    const { last } = replica
+  install(copy: StateCopy, parts: readonly Uint8Array[]): void {
+    const { last } = copy
     if (last.index <= this.#commitIndex) return
     const wasResuming = this.#pendingSnapshot?.purpose === 'resume'
     this.#pendingSnapshot = undefined
@@ -325,9 +325,9 @@ export class Store {
     if (isContinued) log.compact(last.index)
     else {
       persistence.truncated(Math.min(log.base.index, last.index) + 1)
-      log.reset(last, replica.configuration, replica.terms)
+      log.reset(last, copy.configuration, copy.terms)
     }
-    this.#replica = replica
+    this.#copy = copy
     this.#sliced = undefined
     this.#isBehind = false
     this.#commitIndex = last.index
@@ -346,7 +346,7 @@ export class Store {
     }
     this.log.reset(nowhere, undefined)
     this.persistence.truncated(1)
-    this.#replica = new Replica(nowhere, this.limitsOf)
+    this.#copy = new StateCopy(nowhere, this.limitsOf)
     this.#sliced = undefined
     this.#isBehind = false
     this.#commitIndex = 0

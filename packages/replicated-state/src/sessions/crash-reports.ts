@@ -40,7 +40,7 @@ export class CrashEvidence {
     if (this.#boots.size === 0) this.#isReporting = false
   }
 
-  /** The replica has gained a session. If the holder has crashed already, the next flush reports it. */
+  /** The copy has gained a session. If the holder has crashed already, the next flush reports it. */
   onSessionOpened(peer: PeerId): void {
     if (this.#boots.has(peer)) this.#checkedAt = undefined
   }
@@ -51,7 +51,7 @@ export class CrashEvidence {
   }
 
   /**
-   * Reports to the leader as long as the local replica holds a session of a crashed process run.
+   * Reports to the leader as long as the local copy holds a session of a crashed process run.
    * The leader counts no learner's report.
    */
   flush(now: Instant, sessions: Sessions, isLearner = false): void {

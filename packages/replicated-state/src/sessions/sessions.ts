@@ -1,6 +1,6 @@
 /**
  * The replicated session table: which sessions are live, how far each has got, and the results of
- * its latest operations. It is part of the state, so it is equal on every replica at the same log
+ * its latest operations. It is part of the state, so it is equal on every copy at the same log
  * index and never depends on a clock.
  */
 import type { PeerId } from '@quorate/kernel'
@@ -49,7 +49,7 @@ export class Session {
 
   /**
    * The approximate memory that the session's results use. It depends only on the results, so it is
-   * the same on all replicas, including one restored from a snapshot.
+   * the same on all copies, including one restored from a snapshot.
    */
   get bytes(): number {
     let bytes = sessionBytes

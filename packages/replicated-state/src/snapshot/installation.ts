@@ -1,6 +1,6 @@
 /** A snapshot from the leader that has fully arrived and is being read incrementally. */
 import type { PeerId } from '@quorate/kernel'
-import type { Replica } from '../kv/replica.ts'
+import type { StateCopy } from '../kv/state-copy.ts'
 import type { CopyProgress } from '../learners/copy-progress.ts'
 import type { Position } from '../log/entry.ts'
 import type { Store } from '../log/store.ts'
@@ -51,11 +51,11 @@ export class Installation {
 
   /** Installs the state. Returns false if the bytes hold no valid state for that position. */
   finish(isExcerpt: boolean): boolean {
-    const replica: Replica | undefined = this.#reader.result
-    if (replica === undefined || !this.isOf(replica.last)) return false
-    replica.isExcerpt = isExcerpt
+    const copy: StateCopy | undefined = this.#reader.result
+    if (copy === undefined || !this.isOf(copy.last)) return false
+    copy.isExcerpt = isExcerpt
     const all = Math.ceil(this.#bytes.length / this.#store.partBytes)
-    this.#store.install(replica, this.#firstParts(all))
+    this.#store.install(copy, this.#firstParts(all))
     return true
   }
 

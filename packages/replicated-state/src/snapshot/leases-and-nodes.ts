@@ -1,6 +1,6 @@
 /** The parts of a snapshot that exist only once a lease or a ZooKeeper node has been used. */
 import { pathProblem, rootPath } from '../kv/paths.ts'
-import type { Replica } from '../kv/replica.ts'
+import type { StateCopy } from '../kv/state-copy.ts'
 import {
   isLeaseTimeout,
   type LeaseOutcome,
@@ -13,11 +13,11 @@ import type { Snapshot, SnapshotKey, LeaseOutcome as WireOutcome } from '../wire
 import { isNumber } from '../wire/ranges.ts'
 
 /** The fields for the snapshot's head. */
-export function wireLeases({ leases, records }: Replica): Partial<Snapshot> {
+export function wireLeases({ leases, records }: StateCopy): Partial<Snapshot> {
   return { leases: [...leases.alive()], epochs: records.epochs, wallOffsetMs: records.wallOffsetMs }
 }
 
-export function readLeases(wire: Snapshot, { leases, records }: Replica): boolean {
+export function readLeases(wire: Snapshot, { leases, records }: StateCopy): boolean {
   for (const lease of wire.leases) {
     const { secret: _, ...numbers } = lease
     if (!areNumbers(numbers) || !isLeaseTimeout(lease.timeoutMs)) return false

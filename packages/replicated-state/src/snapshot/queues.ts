@@ -1,6 +1,6 @@
 /** The queues in a snapshot. Each record is one item of the keys' field, so it takes part in the slices. */
 import { pathProblem } from '../kv/paths.ts'
-import type { Replica } from '../kv/replica.ts'
+import type { StateCopy } from '../kv/state-copy.ts'
 import { maxLongPathBytes } from '../limits.ts'
 import {
   listingProblem,
@@ -52,7 +52,7 @@ export class QueueReader {
   #queue: Queue | undefined
 
   /** Returns false if the part is invalid for the state. */
-  read(part: QueuePart, { queues, sessions }: Replica): boolean {
+  read(part: QueuePart, { queues, sessions }: StateCopy): boolean {
     const { path, group, consumer, schedule, item } = part
     if (path !== '') {
       if (pathProblem(path, maxLongPathBytes) !== undefined || queues.get(path)) return false

@@ -2,7 +2,7 @@
  * Reads a snapshot incrementally: first the header, then some keys in each event-loop iteration.
  * Malformed bytes end the reading without a result.
  */
-import type { Replica } from '../kv/replica.ts'
+import type { StateCopy } from '../kv/state-copy.ts'
 import { type LimitsOf, targetSliceBytes } from '../limits.ts'
 import { QueueReader } from './queues.ts'
 import { Rope } from './rope.ts'
@@ -12,7 +12,7 @@ import { isHeadField, keysField, readHead, readKeys, readTail } from './snapshot
 export function decodeSnapshot(
   bytes: Uint8Array | readonly Uint8Array[],
   limitsOf?: LimitsOf,
-): Replica | undefined {
+): StateCopy | undefined {
   const reader = new SnapshotReader(
     bytes instanceof Uint8Array ? [bytes] : bytes,
     Number.MAX_SAFE_INTEGER,
@@ -32,7 +32,7 @@ export class SnapshotReader {
   readonly #limitsOf: LimitsOf | undefined
   readonly #queues = new QueueReader()
   #at = 0
-  #replica: Replica | undefined
+  #copy: StateCopy | undefined
   #isDone = false
 
   constructor(pieces: readonly Uint8Array[], keysPerTurn: number, limitsOf: LimitsOf | undefined) {
@@ -51,8 +51,8 @@ export class SnapshotReader {
   }
 
   /** The state; undefined until reading is done, or if the snapshot is malformed. */
-  get result(): Replica | undefined {
-    return this.#isDone ? this.#replica : undefined
+  get result(): StateCopy | undefined {
+    return this.#isDone ? this.#copy : undefined
   }
 
   /** Does one event-loop iteration's share of reading. */
@@ -67,19 +67,19 @@ export class SnapshotReader {
   /** Returns false if the snapshot is malformed. */
   #read(): boolean {
     const bytes = this.#bytes
-    if (this.#replica === undefined) {
+    if (this.#copy === undefined) {
       this.#at = this.#skip(Number.POSITIVE_INFINITY, isHeadField)
-      this.#replica = readHead(bytes.range(0, this.#at), this.#limitsOf)
-      if (this.#replica === undefined) return false
+      this.#copy = readHead(bytes.range(0, this.#at), this.#limitsOf)
+      if (this.#copy === undefined) return false
     }
     const start = this.#at
     const tail = this.#skip(this.#keysPerTurn, isKeysField)
     this.#at = tail
-    if (!readKeys(bytes.range(start, tail), this.#replica, this.#queues)) return false
+    if (!readKeys(bytes.range(start, tail), this.#copy, this.#queues)) return false
     if (tail < bytes.length && isKeysField((bytes.byte(tail) as number) >> 3)) return true
     this.#at = bytes.length
     this.#isDone = true
-    return readTail(bytes.range(tail, bytes.length), this.#replica)
+    return readTail(bytes.range(tail, bytes.length), this.#copy)
   }
 
   /** Returns the offset after the next wanted fields, at most `maxCount` of them. */
@@ -114,6 +114,6 @@ export class SnapshotReader {
 
   #fail(): void {
     this.#isDone = true
-    this.#replica = undefined
+    this.#copy = undefined
   }
 }

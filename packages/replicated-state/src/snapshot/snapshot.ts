@@ -8,7 +8,7 @@ import { concat } from 'uint8arrays/concat'
 import type { KeyValue } from '../kv/key-table.ts'
 import { isTtl, type Outcome, type StepError, type StepOutcome } from '../kv/operation.ts'
 import { pathProblem } from '../kv/paths.ts'
-import { Replica } from '../kv/replica.ts'
+import { StateCopy } from '../kv/state-copy.ts'
 import { isDecimal } from '../kv/sums.ts'
 import {
   type LimitsOf,
@@ -69,15 +69,15 @@ const decodeOptions = {
 }
 
 /** Encodes the whole state at once, which may take long; see `SnapshotWriter`. */
-export function encodeSnapshot(replica: Replica): Uint8Array {
-  const items = [encodeKeys(replica.tree.keys()), encodeRecords(replica.records.list())]
-  const queues = encodeQueueParts([...partsOf(replica.queues.list())])
-  return concat([encodeHead(replica), ...items, queues, encodeTail(replica)])
+export function encodeSnapshot(copy: StateCopy): Uint8Array {
+  const items = [encodeKeys(copy.tree.keys()), encodeRecords(copy.records.list())]
+  const queues = encodeQueueParts([...partsOf(copy.queues.list())])
+  return concat([encodeHead(copy), ...items, queues, encodeTail(copy)])
 }
 
 /** Encodes the fields before the keys. A partial copy omits the results of operations. */
-export function encodeHead(replica: Replica, isPartial = false): Uint8Array {
-  const { last, tree, sessions, configuration } = replica
+export function encodeHead(copy: StateCopy, isPartial = false): Uint8Array {
+  const { last, tree, sessions, configuration } = copy
   return Snapshot.encode({
     lastTerm: last.term,
     lastIndex: last.index,
@@ -87,10 +87,10 @@ export function encodeHead(replica: Replica, isPartial = false): Uint8Array {
     sessions: Array.from(sessions.alive(), (one) => wireSession(one, isPartial)),
     ended: isPartial ? [] : Array.from(sessions.allEnded(), (one) => wireSession(one)),
     openings: isPartial ? [] : Array.from(sessions.openings(), wireSessionId),
-    ...wireLeases(replica),
-    overfullBytes: replica.reserve.overfullBytes,
-    freedByQueues: replica.reserve.freedByQueues,
-    queueSequence: replica.queues.totals.sequence,
+    ...wireLeases(copy),
+    overfullBytes: copy.reserve.overfullBytes,
+    freedByQueues: copy.reserve.freedByQueues,
+    queueSequence: copy.queues.totals.sequence,
   } as Partial<Snapshot>)
 }
 
@@ -111,14 +111,14 @@ export function encodeQueueParts(parts: readonly QueuePart[]): Uint8Array {
 }
 
 /** Encodes the fields after the keys. */
-export function encodeTail({ tree: { sequence }, time, terms }: Replica): Uint8Array {
+export function encodeTail({ tree: { sequence }, time, terms }: StateCopy): Uint8Array {
   // Even a sequence of 0 precedes the terms, or a snapshot without keys would have them in its head.
   const hasSequence = sequence > 0 || terms.starts.length > 0
   return Snapshot.encode({ ...(hasSequence && { sequence }), time, terms: terms.starts })
 }
 
 /** Decodes a state without its keys; undefined if the bytes are invalid. May throw. */
-export function readHead(bytes: Uint8Array, limitsOf: LimitsOf | undefined): Replica | undefined {
+export function readHead(bytes: Uint8Array, limitsOf: LimitsOf | undefined): StateCopy | undefined {
   const wire = Snapshot.decode(bytes, decodeOptions)
   const { lastTerm, lastIndex, revision, configurationIndex, overfullBytes, queueSequence } = wire
   if (!isNumber(lastTerm) || !isNumber(lastIndex) || lastIndex === 0) return undefined
@@ -127,28 +127,28 @@ export function readHead(bytes: Uint8Array, limitsOf: LimitsOf | undefined): Rep
   const configuration = wire.configuration && readConfiguration(wire.configuration)
   if (configuration === undefined || configurationIndex > lastIndex) return undefined
   const last: Position = { term: lastTerm, index: lastIndex }
-  const replica = new Replica(last, limitsOf)
-  replica.configuration = { index: configurationIndex, configuration }
-  replica.tree.revision = revision
-  replica.reserve.overfullBytes = overfullBytes
-  replica.reserve.freedByQueues = wire.freedByQueues
-  replica.queues.totals.sequence = queueSequence
-  return readSessions(wire, replica) && readLeases(wire, replica) ? replica : undefined
+  const copy = new StateCopy(last, limitsOf)
+  copy.configuration = { index: configurationIndex, configuration }
+  copy.tree.revision = revision
+  copy.reserve.overfullBytes = overfullBytes
+  copy.reserve.freedByQueues = wire.freedByQueues
+  copy.queues.totals.sequence = queueSequence
+  return readSessions(wire, copy) && readLeases(wire, copy) ? copy : undefined
 }
 
 /** Decodes the fields after the keys. Returns false if they are invalid. May throw. */
-export function readTail(bytes: Uint8Array, replica: Replica): boolean {
+export function readTail(bytes: Uint8Array, copy: StateCopy): boolean {
   const limits = { keys: 0, terms: maxTermStarts }
   const { sequence = 0, time, keys, terms } = Snapshot.decode(bytes, { limits })
   if (!isNumber(sequence) || !isLogTime(time) || keys.length > 0) return false
   if (!terms.every(({ term, index, id }) => [term, index, id].every(isNumber))) return false
-  replica.terms.starts.push(...terms)
-  replica.tree.sequence = sequence
-  replica.advance(time)
+  copy.terms.starts.push(...terms)
+  copy.tree.sequence = sequence
+  copy.advance(time)
   return true
 }
 
-function readSessions(wire: Snapshot, { sessions }: Replica): boolean {
+function readSessions(wire: Snapshot, { sessions }: StateCopy): boolean {
   for (const each of wire.openings) {
     const id = readSessionId(each)
     if (id === undefined) return false
@@ -171,11 +171,11 @@ function readSessions(wire: Snapshot, { sessions }: Replica): boolean {
 }
 
 /** Adds some of the keys to a state. Returns false if they are invalid for it. May throw. */
-export function readKeys(bytes: Uint8Array, replica: Replica, queues: QueueReader): boolean {
-  const { tree, sessions, leases, records } = replica
+export function readKeys(bytes: Uint8Array, copy: StateCopy, queues: QueueReader): boolean {
+  const { tree, sessions, leases, records } = copy
   for (const wireKey of Snapshot.decode(bytes).keys) {
     if (wireKey.queue !== undefined) {
-      if (queues.read(wireKey.queue, replica)) continue
+      if (queues.read(wireKey.queue, copy)) continue
       return false
     }
     if (wireKey.node !== undefined) {

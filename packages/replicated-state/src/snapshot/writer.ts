@@ -5,7 +5,7 @@
  */
 import { concat } from 'uint8arrays/concat'
 import type { KeyList, KeyValue } from '../kv/key-table.ts'
-import type { Replica } from '../kv/replica.ts'
+import type { StateCopy } from '../kv/state-copy.ts'
 import { targetSliceBytes } from '../limits.ts'
 import type { Position } from '../log/entry.ts'
 import type { NodeRecord } from '../nodes/records.ts'
@@ -46,17 +46,17 @@ export class SnapshotWriter {
   #releasedBytes = 0
 
   /** With `only`, the snapshot serves to show that part and its owners. No peer may install it. */
-  constructor(replica: Replica, { keysPerTurn, partBytes }: SnapshotPace, only?: StatePart) {
-    this.last = replica.last
-    this.#keys = only?.keys ?? replica.tree.list()
-    this.#records = only === undefined ? replica.records.list() : []
-    this.#queueParts = partsOf(only?.queues ?? replica.queues.list())
+  constructor(copy: StateCopy, { keysPerTurn, partBytes }: SnapshotPace, only?: StatePart) {
+    this.last = copy.last
+    this.#keys = only?.keys ?? copy.tree.list()
+    this.#records = only === undefined ? copy.records.list() : []
+    this.#queueParts = partsOf(only?.queues ?? copy.queues.list())
     this.#nextPart = this.#queueParts.next().value
-    this.#tail = encodeTail(replica)
+    this.#tail = encodeTail(copy)
     this.#keysPerTurn = keysPerTurn
     this.#partBytes = partBytes
     // Encode the sessions now, because they change in place. They are few compared with the keys.
-    this.#pieces = [encodeHead(replica, only !== undefined)]
+    this.#pieces = [encodeHead(copy, only !== undefined)]
   }
 
   get isDone(): boolean {

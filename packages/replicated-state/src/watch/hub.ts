@@ -1,5 +1,5 @@
 /**
- * Serves watches from the batches that the local replica applies. Watches cause no network
+ * Serves watches from the batches that the local copy applies. Watches cause no network
  * messages, however many there are.
  *
  * With `recursive`, a watch of `path` sees every key of the subtree, including `path`. Otherwise it
@@ -41,7 +41,7 @@ interface Watched {
 }
 
 export class WatchHub {
-  /** @internal Called when the replica has been replaced. */
+  /** @internal Called when the copy has been replaced. */
   onInstalled: (() => void) | undefined
   readonly #history: WatchHistory
   #revision: number
@@ -137,7 +137,7 @@ export class WatchHub {
   }
 
   #resume(queue: WatchQueue, { path, recursive }: WatchOptions, from: Cursor): void {
-    // A peer without a replica cannot check the cursor yet, so it waits until it has one.
+    // A peer without a copy cannot check the cursor yet, so it waits until it has one.
     const isOther = from.cluster !== this.#cluster || from.epoch !== this.#epoch
     if ((this.#cluster !== '' && isOther) || from.revision < this.#history.since) {
       queue.lose()

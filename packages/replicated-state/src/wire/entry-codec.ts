@@ -1,7 +1,7 @@
 /**
  * Encodes and decodes log entries and operations. Decoding never throws: it returns undefined for
  * input that is malformed or out of range. An operation over the limits is well-formed here; every
- * replica refuses it when applying it.
+ * copy refuses it when applying it.
  */
 
 import { encodeMessage, WireWriter } from '@quorate/kernel'

@@ -296,7 +296,7 @@ describe('the client', () => {
 })
 
 describe('reads', () => {
-  it('share a request, and run once the local replica has caught up', () => {
+  it('share a request, and run once the local copy has caught up', () => {
     const bench = follower()
     bench.step({ type: 'read', id: 1 })
     const [request] = sent(bench.effects, 'read-request')

@@ -43,7 +43,7 @@ describe('Reads', () => {
     assert.equal(reads.deadline(), undefined)
   })
 
-  it('cancelled reads do not pile up behind a lagging replica', () => {
+  it('cancelled reads do not pile up behind a lagging copy', () => {
     const { reads, asked } = make({ isLeading: true })
     for (let id = 1; id <= 20 * maxCancelledReads; id++) {
       reads.read(id)

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { defaultLimits, Replica } from '../../src/index.ts'
+import { defaultLimits, StateCopy } from '../../src/index.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 
@@ -7,7 +7,7 @@ const limitsOf = ([isEnabled]) => ({ ...defaultLimits, ...(isEnabled && { addKee
 
 describe('an addition to a key with a time to live', () => {
   it('restarts it until the entry that enables the feature, and then keeps it, also after a snapshot', () => {
-    let replica = new Replica(undefined, limitsOf)
+    let copy = new StateCopy(undefined, limitsOf)
     const configure = (isEnabled) => {
       const configuration = {
         foundingId: 'f',
@@ -15,11 +15,11 @@ describe('an addition to a key with a time to live', () => {
         seats: 1,
         settings: Uint8Array.of(isEnabled),
       }
-      replica.apply({ type: 'configuration', term: 1, configuration })
+      copy.apply({ type: 'configuration', term: 1, configuration })
     }
     let sequence = 0
     const expiryAfter = (time, operation) => {
-      replica.apply({
+      copy.apply({
         type: 'operation',
         term: 1,
         session: 2,
@@ -28,16 +28,16 @@ describe('an addition to a key with a time to live', () => {
         time,
         operation,
       })
-      return replica.tree.get('/n').expiresAt
+      return copy.tree.get('/n').expiresAt
     }
     const add = { type: 'add', path: '/n', delta: '1', ttlMs: 1_000 }
     configure(0)
     const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
-    replica.apply({ type: 'open-session', term: 1, session })
+    copy.apply({ type: 'open-session', term: 1, session })
     assert.deepEqual([expiryAfter(10, add), expiryAfter(20, add)], [1_010, 1_020])
     configure(1)
     assert.equal(expiryAfter(30, add), 1_020)
-    replica = decodeSnapshot(encodeSnapshot(replica), limitsOf)
+    copy = decodeSnapshot(encodeSnapshot(copy), limitsOf)
     assert.equal(expiryAfter(40, add), 1_020)
     assert.equal(expiryAfter(50, { type: 'set', path: '/n', value: Buffer.from('7') }), 1_050)
   })

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict'
 import type { Term } from '@quorate/kernel'
 import { fromString } from 'uint8arrays/from-string'
 import type { Change, ChangeBatch, Entry, Operation, Step } from '../../src/index.ts'
-import { Replica } from '../../src/kv/replica.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { maxExpiredKeysPerEntry } from '../../src/limits.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
@@ -24,18 +24,18 @@ const names = (batch: ChangeBatch | undefined) =>
   batch?.changes.map(({ type, path }: Change) => `${type} ${path}`)
 
 describe('applying with a time to live', () => {
-  let replica: Replica
+  let copy: StateCopy
   let sequence: number
 
   beforeEach(() => {
-    replica = new Replica()
+    copy = new StateCopy()
     sequence = 0
-    replica.apply({ type: 'configuration', term: 0, configuration })
-    replica.apply({ type: 'open-session', term: 1, session })
+    copy.apply({ type: 'configuration', term: 0, configuration })
+    copy.apply({ type: 'open-session', term: 1, session })
   })
 
   const at = (time: number, operation: Operation) =>
-    replica.apply({
+    copy.apply({
       type: 'operation',
       term: 1,
       session: 2,
@@ -44,22 +44,22 @@ describe('applying with a time to live', () => {
       operation,
       time,
     })
-  const expire = (time: number) => names(replica.apply({ type: 'expire-keys', term: 1, time }))
-  const outcome = () => replica.sessions.get(2)?.outcome(sequence)
+  const expire = (time: number) => names(copy.apply({ type: 'expire-keys', term: 1, time }))
+  const outcome = () => copy.sessions.get(2)?.outcome(sequence)
 
   it('a key expires when more than its time to live has passed since its creation, not before', () => {
     at(1_000, create('/a', 500))
-    assert.equal(replica.tree.get('/a')?.ttlMs, 500)
+    assert.equal(copy.tree.get('/a')?.ttlMs, 500)
     assert.equal(expire(1_499), undefined)
     assert.equal(expire(1_500), undefined, 'whole milliseconds: less than 500 may have passed')
     assert.deepEqual(expire(1_501), ['delete /a'])
-    assert.equal(replica.tree.nextExpiry, undefined)
+    assert.equal(copy.tree.nextExpiry, undefined)
   })
 
   it('each set restarts the time to live, also within a transaction', () => {
     at(0, create('/a', 100))
     at(90, set('/a'))
-    assert.equal(replica.tree.get('/a')?.ttlMs, 100, 'the key keeps its time to live')
+    assert.equal(copy.tree.get('/a')?.ttlMs, 100, 'the key keeps its time to live')
     assert.equal(expire(150), undefined)
     at(190, { type: 'transaction', steps: [set('/b'), set('/a')] })
     assert.equal(expire(290), undefined)
@@ -70,13 +70,13 @@ describe('applying with a time to live', () => {
     at(0, create('/a', 100))
     at(5_000, set('/a'))
     assert.equal(expire(5_000), undefined)
-    assert.equal(replica.tree.get('/a')?.version, 2)
+    assert.equal(copy.tree.get('/a')?.version, 2)
   })
 
   it('only an expire-keys entry deletes expired keys', () => {
     at(0, create('/a', 100))
     at(5_000, set('/b'))
-    assert.notEqual(replica.tree.get('/a'), undefined)
+    assert.notEqual(copy.tree.get('/a'), undefined)
     at(5_001, create('/a', 100))
     assert.deepEqual(outcome(), { ok: false, error: { code: 'key-exists' } })
   })
@@ -84,7 +84,7 @@ describe('applying with a time to live', () => {
   it('log time never decreases', () => {
     at(1_000, set('/b'))
     at(10, create('/a', 100))
-    assert.equal(replica.time, 1_000)
+    assert.equal(copy.time, 1_000)
     assert.equal(expire(1_100), undefined)
     assert.deepEqual(expire(500), undefined)
     assert.deepEqual(expire(1_101), ['delete /a'])
@@ -96,9 +96,9 @@ describe('applying with a time to live', () => {
     at(0, create('/c/b', 100))
     at(0, create('/c/a', 100))
     at(0, { ...create('/q-', 400), sequential: true } as Operation)
-    const { revision } = replica.tree
+    const { revision } = copy.tree
     assert.deepEqual(expire(300), ['delete /c/a', 'delete /c/b', 'delete /c/late', 'delete /c'])
-    assert.equal(replica.tree.revision, revision + 1)
+    assert.equal(copy.tree.revision, revision + 1)
     assert.deepEqual(expire(500), ['delete /q-0000000000000001'])
   })
 
@@ -106,7 +106,7 @@ describe('applying with a time to live', () => {
     at(0, create('/a', 100))
     at(0, set('/a/b'))
     assert.deepEqual(expire(101), ['delete /a'])
-    assert.deepEqual(replica.tree.children('/a'), ['b'])
+    assert.deepEqual(copy.tree.children('/a'), ['b'])
   })
 
   it('one entry deletes a bounded number of keys, and leaves the others to the next', () => {
@@ -127,9 +127,9 @@ describe('applying with a time to live', () => {
     const steps = [set('/a'), create('/b', 10), { type: 'delete', path: '/none' }] as const
     at(50, { type: 'transaction', steps })
     assert.equal(outcome()?.ok, false)
-    assert.deepEqual(replica.tree.nextExpiry, { path: '/a', at: 100 })
+    assert.deepEqual(copy.tree.nextExpiry, { path: '/a', at: 100 })
     at(60, { type: 'transaction', steps: [{ type: 'delete', path: '/a' }, ...steps.slice(1)] })
-    assert.deepEqual(replica.tree.nextExpiry, { path: '/a', at: 100 })
+    assert.deepEqual(copy.tree.nextExpiry, { path: '/a', at: 100 })
   })
 
   it('refuses a time to live that is invalid, or on an ephemeral key or a container', () => {
@@ -144,20 +144,20 @@ describe('applying with a time to live', () => {
       const done = outcome()
       assert.ok(done?.ok === false && done.error.code === 'invalid', JSON.stringify(operation))
     }
-    assert.equal(replica.tree.size, 0)
+    assert.equal(copy.tree.size, 0)
   })
 
   it('a snapshot keeps the log time and each key’s remaining time to live', () => {
     at(1_000, create('/a', 100))
     at(2_000, create('/b', 50))
-    const read = decodeSnapshot(encodeSnapshot(replica))
+    const read = decodeSnapshot(encodeSnapshot(copy))
     assert.ok(read !== undefined)
-    assert.deepEqual(encodeSnapshot(read), encodeSnapshot(replica))
+    assert.deepEqual(encodeSnapshot(read), encodeSnapshot(copy))
     assert.equal(read.time, 2_000)
     assert.deepEqual(read.tree.nextExpiry, { path: '/a', at: 1_100 })
     const batch = read.apply({ type: 'expire-keys', term: 1, time: 2_051 })
     assert.deepEqual(names(batch), ['delete /a', 'delete /b'])
-    const wire = Snapshot.decode(encodeSnapshot(replica))
+    const wire = Snapshot.decode(encodeSnapshot(copy))
     const [key] = wire.keys
     assert.ok(key !== undefined)
     for (const bad of [{ ttlMs: 0 }, { expiresAt: 0 }, { ttlMs: 2 ** 31 * 1_000 }]) {

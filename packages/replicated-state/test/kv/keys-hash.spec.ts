@@ -1,23 +1,23 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { KeysHash } from '../../src/kv/keys-hash.ts'
-import { Replica } from '../../src/kv/replica.ts'
 import { atOnce } from '../../src/kv/sliced.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 
-function replicaWith(...operations) {
-  const replica = new Replica()
+function copyWith(...operations) {
+  const copy = new StateCopy()
   const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
   const configuration = { foundingId: 'f', voters: ['a'], seats: 1, settings: new Uint8Array(0) }
-  replica.apply({ type: 'configuration', term: 1, configuration })
-  replica.apply({ type: 'open-session', term: 1, session })
-  for (const operation of operations) replica.apply(entryOf(replica, operation))
-  return replica
+  copy.apply({ type: 'configuration', term: 1, configuration })
+  copy.apply({ type: 'open-session', term: 1, session })
+  for (const operation of operations) copy.apply(entryOf(copy, operation))
+  return copy
 }
 
-function entryOf(replica, operation) {
-  const sequence = replica.last.index - 1
+function entryOf(copy, operation) {
+  const sequence = copy.last.index - 1
   return { type: 'operation', term: 1, session: 2, sequence, acknowledged: 0, operation } as const
 }
 
@@ -28,10 +28,10 @@ function finish(hash) {
   return slices
 }
 
-function hashOf(replica) {
-  const hash = new KeysHash(replica)
+function hashOf(copy) {
+  const hash = new KeysHash(copy)
   finish(hash)
-  return hash.at(replica.last.index) ?? assert.fail('no hash')
+  return hash.at(copy.last.index) ?? assert.fail('no hash')
 }
 
 const set = (path, value = Uint8Array.of(1)) => ({ type: 'set', path, value })
@@ -51,16 +51,16 @@ describe('the hash of the keys', () => {
       { minLength: 20 },
     )
     const property = fc.property(operations, operations, (before, during) => {
-      const replica = replicaWith(...before)
-      const hash = new KeysHash(replica)
+      const copy = copyWith(...before)
+      const hash = new KeysHash(copy)
       const expected = during.map((operation) => {
-        atOnce(replica.applyInSlices(entryOf(replica, operation), 1))
-        return [replica.last.index, hashOf(decodeSnapshot([encodeSnapshot(replica)]))]
+        atOnce(copy.applyInSlices(entryOf(copy, operation), 1))
+        return [copy.last.index, hashOf(decodeSnapshot([encodeSnapshot(copy)]))]
       })
       finish(hash)
       for (const [index, sum] of expected) assert.equal(hash.at(index), sum)
       assert.equal(hash.at(hash.firstIndex - 1), undefined)
-      assert.equal(hash.at(replica.last.index + 1), undefined)
+      assert.equal(hash.at(copy.last.index + 1), undefined)
     })
     fc.assert(property, { seed: 1, numRuns: 30 })
   })
@@ -77,18 +77,18 @@ describe('the hash of the keys', () => {
       [set('/a'), { type: 'delete', path: '/a' }],
       ...Array.from({ length: 512 }, (_, bit) => [set('/a', flipped(bit))]),
     ]
-    const hashes = histories.map((history) => hashOf(replicaWith(...history)))
+    const hashes = histories.map((history) => hashOf(copyWith(...history)))
     assert.equal(new Set(hashes).size, histories.length)
   })
 
   it('keeps the formula that peers of other releases use', () => {
-    assert.equal(hashOf(replicaWith(set('/a'), set('/é'))), 218748779528106)
+    assert.equal(hashOf(copyWith(set('/a'), set('/é'))), 218748779528106)
   })
 
   it('scans ten times the keys in ten times the slices, and has no result before the last', () => {
     for (const count of [2, 20]) {
       const keys = Array.from({ length: count }, (_, i) => set(`/${i}`, new Uint8Array(2 ** 20)))
-      const hash = new KeysHash(replicaWith(...keys))
+      const hash = new KeysHash(copyWith(...keys))
       hash.work()
       assert.equal(hash.at(hash.firstIndex), undefined)
       assert.equal(finish(hash), count)
@@ -96,23 +96,23 @@ describe('the hash of the keys', () => {
   })
 
   it('stops following writes that outrun it', () => {
-    const replica = replicaWith()
-    const hash = new KeysHash(replica)
+    const copy = copyWith()
+    const hash = new KeysHash(copy)
     const large = set('/a', new Uint8Array(2 ** 20))
-    for (let i = 0; i < 320; i++) replica.apply(entryOf(replica, large))
+    for (let i = 0; i < 320; i++) copy.apply(entryOf(copy, large))
     assert.ok(hash.isOutrun)
     assert.ok(finish(hash) <= 17)
-    assert.equal(hash.at(replica.last.index), undefined)
+    assert.equal(hash.at(copy.last.index), undefined)
   }).timeout(20_000)
 
   it('forgets the oldest of over a million indexes', () => {
-    const replica = replicaWith()
-    const hash = new KeysHash(replica)
+    const copy = copyWith()
+    const hash = new KeysHash(copy)
     for (let i = 1; i <= 2 ** 20; i++) {
-      replica.apply(i === 1 ? entryOf(replica, set('/a')) : { type: 'noop', term: 1 })
+      copy.apply(i === 1 ? entryOf(copy, set('/a')) : { type: 'noop', term: 1 })
       if (i % 1_024 === 0) hash.work()
     }
     assert.equal(hash.at(2), undefined)
-    assert.equal(hash.at(replica.last.index), hashOf(replicaWith(set('/a'))))
+    assert.equal(hash.at(copy.last.index), hashOf(copyWith(set('/a'))))
   }).timeout(20_000)
 })

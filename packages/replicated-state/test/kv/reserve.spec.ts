@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import {
   defaultLimits,
   type Operation,
-  Replica,
+  StateCopy,
   type Step,
   type StoreLimits,
 } from '../../src/index.ts'
@@ -23,15 +23,15 @@ const both = (...steps: Step[]): Operation => ({ type: 'transaction', steps })
 
 /** It begins exactly full, with one key of data. */
 class Store {
-  replica = new Replica(undefined, limitsOf)
+  copy = new StateCopy(undefined, limitsOf)
   readonly limit: number
 
   constructor(hasReserve = true) {
     this.configure(defaultLimits.storeBytes, false)
     const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
-    this.replica.apply({ type: 'open-session', term: 1, session })
+    this.copy.apply({ type: 'open-session', term: 1, session })
     this.fits(key('/data', 10_000))
-    this.limit = this.replica.bytes
+    this.limit = this.copy.bytes
     this.configure(this.limit, hasReserve)
   }
 
@@ -39,14 +39,14 @@ class Store {
     const limits = { ...defaultLimits, storeBytes, ...(hasReserve && { hasReserve }) }
     const settings = new Uint8Array(Buffer.from(JSON.stringify(limits)))
     const configuration = { foundingId: 'f', voters: ['a'], seats: 1, settings }
-    this.replica.apply({ type: 'configuration', term: 1, configuration })
+    this.copy.apply({ type: 'configuration', term: 1, configuration })
   }
 
   fits(operation: Operation): boolean {
-    const session = this.replica.sessions.get(2) ?? assert.fail()
+    const session = this.copy.sessions.get(2) ?? assert.fail()
     const acknowledged = session.applied
     const sequence = acknowledged + 1
-    this.replica.apply({
+    this.copy.apply({
       type: 'operation',
       term: 1,
       session: 2,
@@ -67,7 +67,7 @@ class Store {
     for (let step = 2 ** 18; step >= 1; step /= 2) {
       if (this.fits(set(`${prefix}last`, last + step))) last += step
     }
-    return this.replica.bytes
+    return this.copy.bytes
   }
 }
 
@@ -127,13 +127,13 @@ describe('the reserve of a full store', () => {
     const store = new Store()
     store.configure(8 * mib)
     for (const name of 'abc') store.fits(key(`/${name}`, mib))
-    const size = store.replica.bytes
+    const size = store.copy.bytes
     store.configure(store.limit)
-    store.replica = decodeSnapshot(encodeSnapshot(store.replica), limitsOf) ?? assert.fail()
+    store.copy = decodeSnapshot(encodeSnapshot(store.copy), limitsOf) ?? assert.fail()
     assert.equal(store.fits(key('/other')), false)
     assert.ok(store.fits(lock('/mine')))
     store.configure(store.limit)
-    assert.equal(store.replica.reserve.overfullBytes, size, 'locks do not move it up')
+    assert.equal(store.copy.reserve.overfullBytes, size, 'locks do not move it up')
     for (const name of ['a', 'b', 'c', 'mine']) store.fits(remove(`/${name}`))
     assert.equal(store.fillWith('/locks/'), store.limit + mib)
   })
@@ -147,12 +147,12 @@ describe('the reserve of a full store', () => {
     for (const path of ['delayed/0', 'delayed/1', 'delayed/2', 'running/9'])
       store.fits(key(`${queue}/${path}`))
     store.fits(key(`${queue}/large`, 50_000))
-    store.configure(store.replica.bytes)
+    store.configure(store.copy.bytes)
     store.fits(lock('/mine', 200_000))
     store.fits(remove('/data'))
     assert.equal(promote(0, 1), false, 'other keys have freed that space')
     store.fits(remove(`${queue}/large`))
-    store.replica = decodeSnapshot(encodeSnapshot(store.replica), limitsOf) ?? assert.fail()
+    store.copy = decodeSnapshot(encodeSnapshot(store.copy), limitsOf) ?? assert.fail()
     assert.equal(store.fits(key(`${queue}/delayed/3`)), false)
     assert.equal(store.fits(both(remove(`${queue}/delayed/0`), key('/other', 1_000))), false)
     const outcomes = [promote(0, 16_385), promote(0, 16_000), promote(1, 385), promote(1, 384)]
@@ -164,6 +164,6 @@ describe('the reserve of a full store', () => {
     const size = store.fillWith('/locks/')
     store.configure(store.limit)
     assert.equal(store.fits(lock('/more')), false)
-    assert.equal(store.replica.bytes, size)
+    assert.equal(store.copy.bytes, size)
   })
 })

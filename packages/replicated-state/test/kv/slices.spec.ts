@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import type { Operation, Step } from '../../src/kv/operation.ts'
-import { Replica } from '../../src/kv/replica.ts'
 import { atOnce, sorted } from '../../src/kv/sliced.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import type { Entry } from '../../src/log/entry.ts'
 import { Store } from '../../src/log/store.ts'
 import { defaultCompaction } from '../../src/options.ts'
@@ -28,7 +28,7 @@ const entryOf = (operation: Operation, sequence: number): Entry => ({
 
 const folders = ['/', '/a', '/b', '/a/a', '/a/b', '/b/a', '/b/b']
 
-function readAll({ tree, sessions, last }: Replica): unknown {
+function readAll({ tree, sessions, last }: StateCopy): unknown {
   const { revision, sequence, size, bytes } = tree
   return {
     figures: [revision, sequence, size, bytes, sessions.size, last.index],
@@ -42,7 +42,7 @@ function readAll({ tree, sessions, last }: Replica): unknown {
   }
 }
 
-function walk(tree: Replica['tree'], path: string): number {
+function walk(tree: StateCopy['tree'], path: string): number {
   return [...tree.childPaths(path)].reduce((sum, child) => sum + 1 + walk(tree, child), 0)
 }
 
@@ -78,7 +78,7 @@ describe('an entry that is applied in slices', () => {
       fc.array(anyCreate, { minLength: 8, maxLength: 30 }),
       anyLast,
       (creates, last) => {
-        const [whole, sliced] = [new Replica(), new Replica()]
+        const [whole, sliced] = [new StateCopy(), new StateCopy()]
         for (const entry of [opening(1), ...creates.map((create, i) => entryOf(create, i + 1))]) {
           whole.apply(entry)
           sliced.apply(entry)
@@ -146,26 +146,26 @@ describe('a store whose committed entries delete many keys', () => {
       const store = storeWith(100, [entry, { type: 'noop', term: 1 }])
       let turns = 0
       for (; store.appliedIndex === keys + 1; turns++, store.work()) {
-        assert.equal(store.replica.tree.countChildren('/a'), keys)
+        assert.equal(store.copy.tree.countChildren('/a'), keys)
         assert.ok(store.isWorking && !store.isWaiting)
       }
       assert.ok(turns >= 10, `${turns} turns`)
       store.work()
       assert.deepEqual([store.appliedIndex, store.isWorking], [store.commitIndex, false])
-      assert.equal(store.replica.tree.size, left)
+      assert.equal(store.copy.tree.size, left)
     })
   }
 
   it('forgets a paused entry when it is cleared for another cluster', () => {
     const outbox = new Outbox()
     const store = storeWith(100, [ending], outbox)
-    const former = store.replica.tree
+    const former = store.copy.tree
     outbox.take()
     store.clear()
     store.append(opening(7))
     store.commitTo(1)
     for (let turns = 0; turns < 100 && store.isWorking; turns++) store.work()
-    assert.deepEqual([store.appliedIndex, store.replica.sessions.of('a')?.id.number], [1, 7])
+    assert.deepEqual([store.appliedIndex, store.copy.sessions.of('a')?.id.number], [1, 7])
     assert.equal(store.isWorking, false)
     assert.ok(!outbox.take().some(({ type }) => type === 'applied'), 'no change is reported')
     assert.equal(former.countChildren('/a'), keys)

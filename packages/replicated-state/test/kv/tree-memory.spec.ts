@@ -3,21 +3,21 @@ import assert from 'node:assert/strict'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { Replica } from '../../src/kv/replica.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { configuration } from '../support/harness.ts'
 
 function opened() {
-  const replica = new Replica()
+  const copy = new StateCopy()
   const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
-  replica.apply({ type: 'configuration', term: 0, configuration })
-  replica.apply({ type: 'open-session', term: 0, session })
+  copy.apply({ type: 'configuration', term: 0, configuration })
+  copy.apply({ type: 'open-session', term: 0, session })
   let sequence = 0
   const set = (path: string, byte: number) => {
     const operation = { type: 'set', path, value: new Uint8Array(100).fill(byte) } as const
     const acknowledged = sequence++
-    replica.apply({ type: 'operation', term: 0, session: 2, sequence, acknowledged, operation })
+    copy.apply({ type: 'operation', term: 0, session: 2, sequence, acknowledged, operation })
   }
-  return { tree: replica.tree, set }
+  return { tree: copy.tree, set }
 }
 
 describe('keys that were changed', () => {

@@ -9,7 +9,7 @@ const ticket = { type: 'create', path: '/lock/t-', value, ephemeral: true, seque
 /** A cluster with `keys` other keys, and the learner `x`, which has a session and wants `scope`. */
 function clusterWith(keys, scope, { seed = 1, prepare = (_net) => {} } = {}) {
   const net = new MiniNetwork(seed)
-  net.hasGossip = true
+  net.hasPubsub = true
   for (const id of voters) net.add(id).start()
   net.bootstrap(voters)
   assert.ok(net.elect(net.peer('a')))
@@ -94,15 +94,14 @@ describe('a learner with a scope', () => {
     it(`sees its folder as a voter did at that revision, through elections and cuts (seed ${seed})`, () => {
       const { net, learner, operate, seen, paths } = clusterWith(20, ['/lock/'], { seed })
       const folders = new Map([[20, []]])
-      const { replica } = net.peer('a').state
+      const copy = net.peer('a').state.replica
       net.compaction.keptEntries = 1e6
-      replica.onEntry = () =>
-        folders.set(replica.tree.revision, [...replica.tree.childPaths('/lock')])
+      copy.onEntry = () => folders.set(copy.tree.revision, [...copy.tree.childPaths('/lock')])
       const sights = []
       seen.onInstalled = () => sights.push([learner.state.tree.revision, paths()])
       for (let round = 0; round < 60; round++) {
         operate(round % 2 === 0 ? 'x' : 'a', ticket)
-        const [first] = replica.tree.childPaths('/lock')
+        const [first] = copy.tree.childPaths('/lock')
         if (first && round % 3 === 0) operate('a', { type: 'delete', path: first })
         net.run(net.between([0, 30]))
         if (round % 10 === 3) net.electAny()
@@ -112,7 +111,7 @@ describe('a learner with a scope', () => {
       net.run(1_000)
       assert.ok(sights.length > 10 && learner.state.replica.isExcerpt)
       for (const [revision, shown] of sights) assert.deepEqual(shown, folders.get(revision))
-      assert.equal(sights.at(-1)[0], replica.tree.revision)
+      assert.equal(sights.at(-1)[0], copy.tree.revision)
       assert.deepEqual(
         seen.results.map(({ ok }) => ok),
         Array(30).fill(true),

@@ -15,11 +15,11 @@ interface Cost {
 }
 
 /** Measures what a leader sends its learners during writes, and checks that all receive them. */
-function costOf(learners: number, hasGossip: boolean): Cost {
+function costOf(learners: number, hasPubsub: boolean): Cost {
   const net = new MiniNetwork(7)
   // With random delays, a probe may overtake a publication, and the counts would depend on the seed.
   net.faults = { ...noFaults, delayMs: [0.05, 0.05], diskMs: [0, 0] }
-  net.hasGossip = hasGossip
+  net.hasPubsub = hasPubsub
   net.publish = (from, bytes) => deliver(net, from, bytes)
   const voters = ['a', 'b', 'c']
   const others = Array.from({ length: learners }, (_, i) => `l${i}`)

@@ -112,10 +112,10 @@ describe('bootstrap and forced recovery', () => {
     assert.equal(bench.state.configuration?.epoch, 3)
     bench.lead(5)
     bench.persist()
-    const replica = decodeSnapshot(bench.state.digest())
-    assert.ok(replica !== undefined)
-    assert.equal(replica.configuration?.configuration.epoch, 3)
-    assert.deepEqual(encodeSnapshot(replica), bench.state.digest())
+    const copy = decodeSnapshot(bench.state.digest())
+    assert.ok(copy !== undefined)
+    assert.equal(copy.configuration?.configuration.epoch, 3)
+    assert.deepEqual(encodeSnapshot(copy), bench.state.digest())
   })
 
   it('a peer without a log has nothing to recover', () => {

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict'
 import { fromString } from 'uint8arrays/from-string'
 import { type Entry, keysPerTurn } from '../../src/index.ts'
-import { Replica } from '../../src/kv/replica.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { decodeSnapshot, SnapshotReader } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { SnapshotWriter } from '../../src/snapshot/writer.ts'
@@ -145,8 +145,8 @@ const lasting = { ttlMs: undefined, expiresAt: undefined }
 
 describe('a snapshot that is written incrementally', () => {
   it('captures the state at its start, with the same bytes as one made at once', () => {
-    const replica = new Replica({ term: 3, index: 70 })
-    replica.configuration = { index: 1, configuration }
+    const copy = new StateCopy({ term: 3, index: 70 })
+    copy.configuration = { index: 1, configuration }
     const put = (path: string, version: number) => {
       const key = {
         path,
@@ -156,17 +156,17 @@ describe('a snapshot that is written incrementally', () => {
         isContainer: false,
         ...lasting,
       }
-      replica.tree.put({ ...key, value: fromString(path) })
+      copy.tree.put({ ...key, value: fromString(path) })
     }
     for (let i = 0; i < 50; i++) put(`/k/${(i * 37) % 50}`, 1)
-    const bytes = encodeSnapshot(replica)
-    const writer = new SnapshotWriter(replica, { keysPerTurn: 3, partBytes: 1_000 })
+    const bytes = encodeSnapshot(copy)
+    const writer = new SnapshotWriter(copy, { keysPerTurn: 3, partBytes: 1_000 })
     let turns = 0
     for (; !writer.isDone; turns++) {
       writer.work()
       put(`/k/${turns}`, 2)
       put(`/new/${turns}`, 1)
-      replica.tree.remove(`/k/${49 - turns}`)
+      copy.tree.remove(`/k/${49 - turns}`)
     }
     assert.ok(turns > 10)
     assert.deepEqual(Buffer.concat(writer.parts), Buffer.from(bytes))
@@ -176,13 +176,13 @@ describe('a snapshot that is written incrementally', () => {
   })
 
   it('holds no part after its release, and still knows their size', () => {
-    const replica = new Replica({ term: 3, index: 70 })
-    replica.configuration = { index: 1, configuration }
+    const copy = new StateCopy({ term: 3, index: 70 })
+    copy.configuration = { index: 1, configuration }
     for (let i = 1; i <= 50; i++) {
       const key = { path: `/${i}`, version: 1, revision: i, owner: undefined, ...lasting }
-      replica.tree.put({ ...key, isContainer: false, value: new Uint8Array(100) })
+      copy.tree.put({ ...key, isContainer: false, value: new Uint8Array(100) })
     }
-    const writer = new SnapshotWriter(replica, { keysPerTurn: 3, partBytes: 1_000 })
+    const writer = new SnapshotWriter(copy, { keysPerTurn: 3, partBytes: 1_000 })
     const stored: Uint8Array[] = []
     while (!writer.isDone) {
       writer.work()
@@ -190,7 +190,7 @@ describe('a snapshot that is written incrementally', () => {
       writer.release()
       assert.ok(writer.parts.every(({ length }) => length === 0))
     }
-    const bytes = encodeSnapshot(replica)
+    const bytes = encodeSnapshot(copy)
     assert.deepEqual(Buffer.concat(stored), Buffer.from(bytes))
     assert.equal(writer.releasedBytes, bytes.length)
   })
@@ -200,13 +200,13 @@ describe('a snapshot that is written incrementally', () => {
     [20, 60_000],
   ] as const) {
     it(`writes and reads ${count} keys of ${size} bytes in small slices`, () => {
-      const replica = new Replica({ term: 3, index: 70 })
-      replica.configuration = { index: 1, configuration }
+      const copy = new StateCopy({ term: 3, index: 70 })
+      copy.configuration = { index: 1, configuration }
       for (let i = 1; i <= count; i++) {
         const key = { path: `/${i}`, version: 1, revision: i, owner: undefined, ...lasting }
-        replica.tree.put({ ...key, isContainer: false, value: new Uint8Array(size) })
+        copy.tree.put({ ...key, isContainer: false, value: new Uint8Array(size) })
       }
-      const writer = new SnapshotWriter(replica, { keysPerTurn, partBytes: 1 })
+      const writer = new SnapshotWriter(copy, { keysPerTurn, partBytes: 1 })
       while (!writer.isDone) writer.work()
       assert.ok(writer.parts.length >= 10, `${writer.parts.length} turns`)
       const reader = new SnapshotReader(writer.parts, keysPerTurn, undefined)

@@ -1,7 +1,7 @@
-/** Node records, strict steps and leases in a replica, and in its snapshots. */
+/** Node records, strict steps and leases in a copy, and in its snapshots. */
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import { type LeaseAction, type Operation, Replica, type StrictStep } from '../../src/index.ts'
+import { type LeaseAction, type Operation, StateCopy, type StrictStep } from '../../src/index.ts'
 import { atOnce } from '../../src/kv/sliced.ts'
 import { deletedKeysPerTurn } from '../../src/limits.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
@@ -14,15 +14,15 @@ const by = { epoch: 1, lease: 4, attachment: 1 }
 
 /** The key `/old/key` is from before the records, and entry 4 opens a gateway's lease. */
 class Log {
-  readonly replica = new Replica()
+  readonly copy = new StateCopy()
   time = 0
   #sequence = 0
   #serial = 0
 
   constructor() {
     const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
-    this.replica.apply({ type: 'configuration', term: 0, configuration })
-    this.replica.apply({ type: 'open-session', term: 1, session })
+    this.copy.apply({ type: 'configuration', term: 0, configuration })
+    this.copy.apply({ type: 'open-session', term: 1, session })
     this.operate({ type: 'set', path: '/old/key', value })
     this.lease({ type: 'open', secret: 's', timeoutMs: 4_000, wallMs: 1_000 })
   }
@@ -39,9 +39,9 @@ class Log {
       time: this.time,
     })
     const { entry } = decodeEntry(bytes) ?? assert.fail('the entry cannot be read')
-    const batch = atOnce(this.replica.applyInSlices(entry, 1))
+    const batch = atOnce(this.copy.applyInSlices(entry, 1))
     const events = batch?.nodes?.map(({ type, path }) => `${type} ${path}`)
-    return { events, outcome: this.replica.sessions.get(2)?.outcome(sequence) }
+    return { events, outcome: this.copy.sessions.get(2)?.outcome(sequence) }
   }
 
   lease(action: LeaseAction) {
@@ -63,8 +63,7 @@ class Log {
   expireAt(time: number): string[] {
     this.time = time
     return (
-      this.replica.apply({ type: 'expire-keys', term: 1, time })?.changes.map(({ path }) => path) ??
-      []
+      this.copy.apply({ type: 'expire-keys', term: 1, time })?.changes.map(({ path }) => path) ?? []
     )
   }
 }
@@ -75,7 +74,7 @@ function create(path: string, more: Partial<StrictStep & { type: 'create' }> = {
 }
 
 /** A state with every new field of a snapshot. */
-function filled(): Replica {
+function filled(): StateCopy {
   const log = new Log()
   const acl = [{ rights: 1, scheme: 'digest', id: 'name:hash' }]
   log.write(
@@ -83,7 +82,7 @@ function filled(): Replica {
     create('/box/n-', { sequential: true, ephemeral: true, isNull: true, acl }),
   )
   log.write(create('/box'))
-  return log.replica
+  return log.copy
 }
 
 describe('data on the root', () => {
@@ -91,15 +90,15 @@ describe('data on the root', () => {
 
   it('takes a revision and an event, is no key, and survives a snapshot', () => {
     const log = new Log()
-    const { tree, records } = log.replica
+    const { tree, records } = log.copy
     const [revision, size] = [tree.revision, tree.size]
     const stat = log.write({ ...set, type: 'set-root' })?.nodes?.[0]?.stat
     assert.deepEqual([stat?.changed, stat?.dataChanges, stat?.dataBytes], [revision + 1, 1, 1])
     assert.deepEqual([tree.revision, tree.size], [revision + 1, size])
     log.write(create('/child'))
-    assert.deepEqual(decodeSnapshot(encodeSnapshot(log.replica))?.records.of('/').data, value)
+    assert.deepEqual(decodeSnapshot(encodeSnapshot(log.copy))?.records.of('/').data, value)
     log.write({ ...set, type: 'set-root', value: new Uint8Array(0) })
-    assert.equal(decodeSnapshot(encodeSnapshot(log.replica))?.records.of('/').data?.length, 0)
+    assert.equal(decodeSnapshot(encodeSnapshot(log.copy))?.records.of('/').data?.length, 0)
     log.write({ ...set, type: 'set-root', isNull: true })
     assert.equal(records.of('/').data, undefined)
   })
@@ -107,7 +106,7 @@ describe('data on the root', () => {
   it('stays as it was if a later step fails', () => {
     const log = new Log()
     assert.equal(log.write({ ...set, type: 'set-root' }, create('/no/parent'))?.refusal, 'no-node')
-    assert.equal(log.replica.records.of('/').data, undefined)
+    assert.equal(log.copy.records.of('/').data, undefined)
   })
 
   it('is still refused to the step that 0.2.0 submits', () => {
@@ -117,19 +116,19 @@ describe('data on the root', () => {
 
 describe('a large multi', () => {
   it('is applied in slices, between which a snapshot shows none of it', () => {
-    const { replica } = new Log()
+    const { copy } = new Log()
     const steps = Array.from({ length: 5_000 }, (_, i) => create(`/old/${i}`, { ephemeral: true }))
     const action = { type: 'write', by, serial: 1, wallMs: 2_000, identities: [], steps } as const
     const operation = { type: 'lease', action } as const
     const ids = { term: 1, session: 2, sequence: 3, acknowledged: 0 }
     const entry = { type: 'operation', ...ids, operation } as const
-    assert.ok(replica.countImplied(entry) > deletedKeysPerTurn)
-    const before = encodeSnapshot(replica)
-    const work = replica.applyInSlices(entry, deletedKeysPerTurn)
+    assert.ok(copy.countImplied(entry) > deletedKeysPerTurn)
+    const before = encodeSnapshot(copy)
+    const work = copy.applyInSlices(entry, deletedKeysPerTurn)
     let pauses = 0
-    for (; work.next().done !== true; pauses++) assert.deepEqual(encodeSnapshot(replica), before)
+    for (; work.next().done !== true; pauses++) assert.deepEqual(encodeSnapshot(copy), before)
     assert.equal(pauses, 4)
-    assert.equal(replica.tree.countBelow('/'), 5_002)
+    assert.equal(copy.tree.countBelow('/'), 5_002)
   })
 })
 
@@ -156,7 +155,7 @@ describe('node records', () => {
     const { events } = log.operate({ type: 'delete', path: '/a/b', recursive: true })
     assert.equal(events?.filter((event) => event.startsWith('deleted')).length, 5)
     assert.deepEqual(
-      log.replica.records.list().map(({ path }) => path),
+      log.copy.records.list().map(({ path }) => path),
       ['/'],
     )
   })
@@ -177,7 +176,7 @@ describe('node records', () => {
     const log = new Log()
     const outcome = log.write(create('/a', { ephemeral: true }), create('/a/b'))
     assert.deepEqual(outcome, { refusal: 'ephemeral-parent', step: 1 })
-    const { tree, records, leases } = log.replica
+    const { tree, records, leases } = log.copy
     assert.deepEqual([tree.size, records.list(), leases.get(4)?.keys.size], [1, [], 0])
   })
 
@@ -197,7 +196,7 @@ describe('node records', () => {
   })
 })
 
-describe('leases in a replica', () => {
+describe('leases in a copy', () => {
   it('an attach needs the secret, and fences the previous holder', () => {
     const log = new Log()
     assert.equal(
@@ -213,7 +212,7 @@ describe('leases in a replica', () => {
 
   it('a recovery ends the use of earlier leases, and keeps the zxids of earlier revisions', () => {
     const log = new Log()
-    log.replica.apply({
+    log.copy.apply({
       type: 'configuration',
       term: 1,
       configuration: { ...configuration, epoch: 2 },
@@ -224,7 +223,7 @@ describe('leases in a replica', () => {
     )
     assert.equal(log.write(create('/late'))?.refusal, 'lease-ended')
     assert.deepEqual(
-      [1, 2].map((revision) => log.replica.records.zxidOf(revision)),
+      [1, 2].map((revision) => log.copy.records.zxidOf(revision)),
       [1n, 2n ** 48n + 2n],
     )
   })
@@ -239,7 +238,7 @@ describe('leases in a replica', () => {
     assert.deepEqual(encodeSnapshot(read), encodeSnapshot(expected))
     assert.deepEqual(read.records.list(), expected.records.list())
     assert.deepEqual([...read.leases.alive()], [...expected.leases.alive()])
-    const outcomes = ({ sessions }: Replica) => [...(sessions.get(2)?.outcomes ?? [])]
+    const outcomes = ({ sessions }: StateCopy) => [...(sessions.get(2)?.outcomes ?? [])]
     assert.deepEqual(outcomes(read), outcomes(expected))
   })
 })
@@ -250,12 +249,12 @@ describe('a put on a ZooKeeper node', () => {
     log.write(create('/a', { ephemeral: true }))
     const { events } = log.operate({ type: 'put', path: '/a', value, lifetime: 'session' })
     assert.deepEqual(events, ['changed /a'])
-    for (const replica of [decodeSnapshot(encodeSnapshot(log.replica)), log.replica]) {
-      assert.ok(replica !== undefined)
-      replica.apply({ type: 'end-lease', term: 1, lease: by.lease })
-      assert.equal(replica.records.statOf(replica.records.of('/a')).owner, 2)
-      replica.apply({ type: 'end-session', term: 1, session: 2, isClosing: true })
-      assert.equal(replica.tree.has('/a'), false)
+    for (const copy of [decodeSnapshot(encodeSnapshot(log.copy)), log.copy]) {
+      assert.ok(copy !== undefined)
+      copy.apply({ type: 'end-lease', term: 1, lease: by.lease })
+      assert.equal(copy.records.statOf(copy.records.of('/a')).owner, 2)
+      copy.apply({ type: 'end-session', term: 1, session: 2, isClosing: true })
+      assert.equal(copy.tree.has('/a'), false)
     }
   })
 

@@ -4,9 +4,9 @@ import { tokenOf } from '@quorate/kernel'
 import {
   type Operation,
   openAcl,
-  Replica,
   type RestoreOperation,
   type SavedRecord,
+  StateCopy,
   type WholeNode,
 } from '../../src/index.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
@@ -33,26 +33,26 @@ function nodeAt(path: string, record: Partial<SavedRecord> = {}, version = 4): W
 }
 
 class Log {
-  replica = new Replica()
+  copy = new StateCopy()
   #sequence = 0
 
   constructor() {
     const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
     this.begin(epoch)
-    this.replica.apply({ type: 'open-session', term: 1, session })
+    this.copy.apply({ type: 'open-session', term: 1, session })
   }
 
   begin(next: number): void {
     const begun = { ...configuration, epoch: next }
-    this.replica.apply({ type: 'configuration', term: 1, configuration: begun })
+    this.copy.apply({ type: 'configuration', term: 1, configuration: begun })
   }
 
   operate(operation: Operation) {
     const sequence = ++this.#sequence
     const entry = { type: 'operation', term: 1, session: 2, sequence, acknowledged: 0 } as const
     const decoded = decodeEntry(encodeEntry({ ...entry, operation })) ?? assert.fail('unreadable')
-    const batch = this.replica.apply(decoded.entry)
-    const outcome = this.replica.sessions.get(2)?.outcome(sequence)
+    const batch = this.copy.apply(decoded.entry)
+    const outcome = this.copy.sessions.get(2)?.outcome(sequence)
     return { batch, error: outcome?.ok === false ? outcome.error : undefined }
   }
 
@@ -61,7 +61,7 @@ class Log {
   }
 
   zxidsOf(path: string) {
-    const { records } = this.replica
+    const { records } = this.copy
     const shown = (name: keyof typeof zxids) => records.shownZxid(records.of(path), name)
     return {
       created: shown('created'),
@@ -79,26 +79,26 @@ describe('Restoring whole nodes', () => {
     const other = { ...nodeAt('/a'), value: Uint8Array.of(2) }
     for (const node of [other, { ...nodeAt('/a'), ttlMs: 5 }, nodeAt('/a', {}, 0)]) {
       const { error } = log.restore([nodeAt('/b'), node], keepsKeys)
-      assert.deepEqual([error, log.replica.tree.size], [{ code: 'key-exists', step: 1 }, 1])
+      assert.deepEqual([error, log.copy.tree.size], [{ code: 'key-exists', step: 1 }, 1])
     }
     assert.equal(log.restore([nodeAt('/b'), nodeAt('/a')], keepsKeys).error, undefined)
     assert.equal(log.restore([other]).error, undefined)
-    assert.equal(log.replica.tree.get('/a')?.value[0], 2)
+    assert.equal(log.copy.tree.get('/a')?.value[0], 2)
   })
 
   it('keeps the original zxids through a snapshot, until a change after a recovery', () => {
     const log = new Log()
     log.restore([nodeAt('/a'), nodeAt('/a/b')])
-    const bytes = encodeSnapshot(log.replica)
-    log.replica = decodeSnapshot(bytes) ?? assert.fail('unreadable')
-    assert.deepEqual(encodeSnapshot(log.replica), bytes)
+    const bytes = encodeSnapshot(log.copy)
+    log.copy = decodeSnapshot(bytes) ?? assert.fail('unreadable')
+    assert.deepEqual(encodeSnapshot(log.copy), bytes)
     assert.deepEqual(log.zxidsOf('/a'), zxids)
-    assert.equal(log.replica.records.of('/a').childrenCreated, 9)
+    assert.equal(log.copy.records.of('/a').childrenCreated, 9)
 
     log.begin(epoch + 1)
     log.operate({ type: 'set', path: '/a', value, ifVersion: 4 })
     const changed = tokenOf(epoch + 1, 2)
-    log.replica = decodeSnapshot(encodeSnapshot(log.replica)) ?? assert.fail('unreadable')
+    log.copy = decodeSnapshot(encodeSnapshot(log.copy)) ?? assert.fail('unreadable')
     assert.deepEqual(log.zxidsOf('/a'), { ...zxids, changed })
     log.operate({ type: 'delete', path: '/a/b' })
     assert.deepEqual(log.zxidsOf('/a'), { ...zxids, changed, childrenChanged: changed + 1n })
@@ -118,10 +118,10 @@ describe('Restoring whole nodes', () => {
     const log = new Log()
     const { batch } = log.restore([{ ...nodeAt('/', {}, 0), value }])
     assert.deepEqual(batch?.nodes, [{ type: 'changed', path: '/', acl: openAcl }])
-    const { data, dataChanges } = log.replica.records.of('/')
+    const { data, dataChanges } = log.copy.records.of('/')
     assert.deepEqual([data, dataChanges, log.zxidsOf('/')], [value, 3, zxids])
     log.restore([nodeAt('/', { isNull: true }, 0)])
-    assert.equal(log.replica.records.of('/').data, undefined)
+    assert.equal(log.copy.records.of('/').data, undefined)
   })
 
   it('takes no revision when it is repeated', () => {
@@ -133,7 +133,7 @@ describe('Restoring whole nodes', () => {
   it('keeps no records for keys that had none', () => {
     const log = new Log()
     log.restore([{ path: '/a', value, version: 7, isContainer: false, ttlMs: undefined }])
-    assert.deepEqual([log.replica.tree.get('/a')?.version, log.replica.records.areKept], [7, false])
+    assert.deepEqual([log.copy.tree.get('/a')?.version, log.copy.records.areKept], [7, false])
   })
 
   it('writes nothing if one node is invalid, is ahead of the cluster or meets an ephemeral key', () => {
@@ -150,10 +150,7 @@ describe('Restoring whole nodes', () => {
     ]
     for (const [node, code] of refusals) {
       assert.equal(log.restore([nodeAt('/a'), node]).error?.code, code, node.path)
-      assert.deepEqual(
-        [log.replica.tree.children('/'), log.replica.records.list()],
-        [['owned'], []],
-      )
+      assert.deepEqual([log.copy.tree.children('/'), log.copy.records.list()], [['owned'], []])
     }
   })
 
@@ -162,7 +159,7 @@ describe('Restoring whole nodes', () => {
     log.restore(['/lock', '/queue'].map((path) => nodeAt(path, { childrenCreated: 50 })))
     log.operate({ type: 'create', path: '/lock/n-0000000050', value, ephemeral: true })
     log.restore([nodeAt('/lock'), nodeAt('/queue')])
-    const counterOf = (path: string) => log.replica.records.of(path).childrenCreated
+    const counterOf = (path: string) => log.copy.records.of(path).childrenCreated
     assert.deepEqual([counterOf('/lock'), counterOf('/queue')], [51, 9])
   })
 
@@ -170,7 +167,7 @@ describe('Restoring whole nodes', () => {
     const log = new Log()
     log.restore([nodeAt('/a', { acl }), nodeAt('/b', { childrenCreated: 50 })])
     log.restore([], { counters: ['/a', '/b', '/missing'].map((path) => ({ path, counter: 20 })) })
-    const { records } = log.replica
+    const { records } = log.copy
     assert.deepEqual([records.of('/a').childrenCreated, records.of('/b').childrenCreated], [20, 50])
     assert.deepEqual([records.of('/a').acl, records.stored('/missing')], [acl, undefined])
   })

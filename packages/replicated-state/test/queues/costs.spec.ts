@@ -52,7 +52,7 @@ describe('the cost of a queue', function () {
   it('lets the default store hold 300,000 items of 500 bytes with a UUID', () => {
     const bench = new Bench()
     fill(bench, 3_000, () => putOf(crypto.randomUUID(), { value: new Uint8Array(500) }))
-    assert.ok(100 * bench.replica.bytes <= defaultLimits.storeBytes)
+    assert.ok(100 * bench.copy.bytes <= defaultLimits.storeBytes)
   })
 
   it('retains no buffer of an entry, and little for the few items that stay', () => {

@@ -23,8 +23,8 @@ describe('the rules of a queue', () => {
       )
       bench.restart('a')
       bench.restart('b')
-      assert.deepEqual([bench.queue, bench.replica.bytes], [undefined, 0])
-      assert.equal(bench.replica.queues.totals.consumers, 0)
+      assert.deepEqual([bench.queue, bench.copy.bytes], [undefined, 0])
+      assert.equal(bench.copy.queues.totals.consumers, 0)
     })
 
     it('ignores a report under an earlier claim of the same consumer', () => {
@@ -77,7 +77,7 @@ describe('the rules of a queue', () => {
     it('moves the cursors of watches with each revision', () => {
       const action = { type: 'put', puts: [putOf('x')], steps: [] }
       const batch = bench.apply(bench.entryOf({ type: 'queue', path, action }))
-      assert.deepEqual(batch, { revision: bench.replica.tree.revision, changes: [] })
+      assert.deepEqual(batch, { revision: bench.copy.tree.revision, changes: [] })
     })
   })
 
@@ -223,15 +223,9 @@ describe('the rules of a queue', () => {
 
     it('commit the steps and the item in one revision, or neither', () => {
       const refusal = put('x', set, { type: 'check', path: '/j', version: 1 })
-      assert.deepEqual(
-        [refusal.code, refusal.step, bench.replica.bytes],
-        ['version-mismatch', 1, 0],
-      )
-      assert.equal(put('x', set).revision, bench.replica.tree.get('/k').revision)
-      assert.deepEqual(
-        [put('x', set).codes, bench.replica.tree.get('/k').version],
-        [['ignored'], 1],
-      )
+      assert.deepEqual([refusal.code, refusal.step, bench.copy.bytes], ['version-mismatch', 1, 0])
+      assert.equal(put('x', set).revision, bench.copy.tree.get('/k').revision)
+      assert.deepEqual([put('x', set).codes, bench.copy.tree.get('/k').version], [['ignored'], 1])
     })
 
     it('show no item during the slices of a large delete', () => {
@@ -242,15 +236,15 @@ describe('the rules of a queue', () => {
         path,
         action: { type: 'put', puts: [putOf('x')], steps },
       })
-      assert.equal(bench.replica.countImplied(entry), 20)
+      assert.equal(bench.copy.countImplied(entry), 20)
       let pauses = 0
-      for (const _ of bench.replica.applyInSlices(entry, 4)) {
-        assert.deepEqual([bench.queue, bench.replica.tree.revision], [undefined, 20])
+      for (const _ of bench.copy.applyInSlices(entry, 4)) {
+        assert.deepEqual([bench.queue, bench.copy.tree.revision], [undefined, 20])
         pauses++
       }
       assert.ok(pauses > 2)
       assert.deepEqual(
-        [bench.queue.waiting, bench.replica.tree.size, bench.replica.tree.revision],
+        [bench.queue.waiting, bench.copy.tree.size, bench.copy.tree.revision],
         [1, 0, 21],
       )
     })
@@ -304,7 +298,7 @@ describe('the rules of a queue', () => {
     it('refuses a put, but accepts a pause, failures and the draining of the queue', () => {
       bench = new Bench({ storeBytes: 10_000 })
       const codes = bench.put(...Array.from({ length: 40 }, (_, i) => putOf(`${i}`)))
-      const { bytes } = bench.replica
+      const { bytes } = bench.copy
       assert.deepEqual([codes.at(-1), bytes <= 10_000], ['store-full', true])
       assert.equal(bench.operate({ type: 'set', path: '/k', value: new Uint8Array(400) }).ok, false)
       const pause = { type: 'pause', isPaused: true }
@@ -337,8 +331,8 @@ describe('the rules of a queue', () => {
     ] as const
     for (const [problem, action] of cases) {
       it(`are refused with ${problem}`, () => {
-        bench.replica.apply(bench.entryOf({ type: 'queue', path, action }))
-        assert.match(bench.replica.sessions.of('a').outcomes.first.error.problem, problem)
+        bench.copy.apply(bench.entryOf({ type: 'queue', path, action }))
+        assert.match(bench.copy.sessions.of('a').outcomes.first.error.problem, problem)
         assert.equal(bench.queue, undefined)
       })
     }

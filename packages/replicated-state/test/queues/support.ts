@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { Replica } from '../../src/kv/replica.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { defaultLimits } from '../../src/limits.ts'
 import { decodeEntry, encodeEntry } from '../../src/wire/entry-codec.ts'
 
@@ -21,19 +21,19 @@ export function claimOf(count, fields = {}) {
   return { count, limits, groupConcurrency: 1, rate: undefined, admits: [], ...fields }
 }
 
-/** A replica with one queue. Each entry passes through the wire, and acknowledges the earlier ones. */
+/** A copy with one queue. Each entry passes through the wire, and acknowledges the earlier ones. */
 export class Bench {
   readonly limitsOf
-  replica
+  copy
   /** The log time of the next entry. */
   time = 0
-  /** Gets each entry after this replica. */
+  /** Gets each entry after this peer's copy. */
   onEntry = (_entry) => {}
   #openings = 0
 
   constructor(limits = {}) {
     this.limitsOf = () => ({ ...defaultLimits, hasReserve: true, ...limits })
-    this.replica = new Replica(undefined, this.limitsOf)
+    this.copy = new StateCopy(undefined, this.limitsOf)
     const configuration = { foundingId: 'f', voters: ['a'], seats: 1, settings: new Uint8Array(0) }
     this.apply({ type: 'configuration', term: 1, configuration })
     this.restart('a')
@@ -41,12 +41,12 @@ export class Bench {
   }
 
   get queue() {
-    return this.replica.queues.get(path)
+    return this.copy.queues.get(path)
   }
 
   apply(entry) {
     const decoded = decodeEntry(encodeEntry(entry))?.entry ?? assert.fail('cannot decode')
-    const batch = this.replica.apply(decoded)
+    const batch = this.copy.apply(decoded)
     this.onEntry(entry)
     return batch
   }
@@ -58,14 +58,14 @@ export class Bench {
   }
 
   entryOf(operation, peer = 'a') {
-    const { handle: session, applied } = this.replica.sessions.of(peer)
+    const { handle: session, applied } = this.copy.sessions.of(peer)
     const numbers = { session, sequence: applied + 1, acknowledged: applied }
     return { type: 'operation', term: 1, ...numbers, operation, time: this.time }
   }
 
   operate(operation, peer = 'a') {
     this.apply(this.entryOf(operation, peer))
-    return this.replica.sessions.of(peer).outcomes.first
+    return this.copy.sessions.of(peer).outcomes.first
   }
 
   /** Returns the outcome, or the error. */

@@ -28,10 +28,10 @@ describe('CrashEvidence', () => {
     assert.equal(sessions.asked, 100)
     assert.equal(evidence.deadline(), undefined)
     evidence.flush(2 * lanTiming.heartbeatMs, sessions)
-    assert.equal(sessions.asked, 200, 'a session may reach the local replica late')
+    assert.equal(sessions.asked, 200, 'a session may reach the local copy late')
   })
 
-  describe('of a peer whose session reaches the replica after the crash', () => {
+  describe('of a peer whose session reaches the copy after the crash', () => {
     const opening: Entry = {
       type: 'open-session',
       term: 1,

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { equals } from 'uint8arrays/equals'
 import type { Entry, Operation } from '../../src/index.ts'
-import { Replica } from '../../src/kv/replica.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { maxEndedSessionBytes } from '../../src/limits.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
@@ -11,48 +11,48 @@ import { Bench, configuration } from '../support/harness.ts'
 const firstEntry: Entry = { type: 'configuration', term: 0, configuration }
 const manySteps = Array.from({ length: 128 }, (_, i) => ({ version: i + 1 }))
 
-function aReplica(): Replica {
-  const replica = new Replica()
-  replica.apply(firstEntry)
-  return replica
+function aCopy(): StateCopy {
+  const copy = new StateCopy()
+  copy.apply(firstEntry)
+  return copy
 }
 
 /**
  * Simulates a process that crashes repeatedly and leaves `results` unacknowledged results in each
  * run. Each run ends the previous run's session.
  */
-function live(replica: Replica, runs: number, results: number, steps = manySteps): void {
+function live(copy: StateCopy, runs: number, results: number, steps = manySteps): void {
   for (let i = 0; i < runs; i++) {
-    const boot = { counter: replica.last.index, nonce: 'n' }
-    replica.apply({ type: 'open-session', term: 1, session: { peer: 'y', boot, number: 1 } })
-    const { outcomes } = replica.sessions.of('y') ?? assert.fail('it has a session')
+    const boot = { counter: copy.last.index, nonce: 'n' }
+    copy.apply({ type: 'open-session', term: 1, session: { peer: 'y', boot, number: 1 } })
+    const { outcomes } = copy.sessions.of('y') ?? assert.fail('it has a session')
     // Add the results directly, because applying operations would take too long.
     for (let n = 0; n < results; n++) outcomes.push({ ok: true, revision: n, steps })
   }
 }
 
-function ended({ sessions }: Replica): number[] {
+function ended({ sessions }: StateCopy): number[] {
   return Array.from(sessions.allEnded(), ({ handle }) => handle)
 }
 
 describe('sessions that have ended', () => {
   it('keep 16 MiB of results altogether, and the oldest go first', () => {
-    const replica = aReplica()
-    live(replica, 20, 1_024)
-    assert.deepEqual(ended(replica), [19, 20], 'of 2 to 20')
-    const bytes = Array.from(replica.sessions.allEnded(), (session) => session.bytes)
+    const copy = aCopy()
+    live(copy, 20, 1_024)
+    assert.deepEqual(ended(copy), [19, 20], 'of 2 to 20')
+    const bytes = Array.from(copy.sessions.allEnded(), (session) => session.bytes)
     const sum = bytes.reduce((one, other) => one + other)
     assert.ok(sum <= maxEndedSessionBytes && sum > maxEndedSessionBytes / 2)
   })
 
   it('are all kept, up to a thousand, when their results are small', () => {
-    const replica = aReplica()
-    live(replica, 1_010, 1)
-    assert.equal(ended(replica).length, 1_000)
+    const copy = aCopy()
+    live(copy, 1_010, 1)
+    assert.equal(ended(copy).length, 1_000)
   })
 
-  it('count the same at a replica that was read from a snapshot', () => {
-    const one = aReplica()
+  it('count the same at a copy that was read from a snapshot', () => {
+    const one = aCopy()
     live(one, 40, 2_000, [])
     const other = decodeSnapshot(encodeSnapshot(one))
     assert.ok(other !== undefined)
@@ -78,18 +78,18 @@ describe('sessions that have ended', () => {
     holder.step({ type: 'operate', operations: [1, 2].map((id) => ({ id, operation })) })
     // The first of the two was applied. Then the session ended, followed by others with many
     // results.
-    const replica = aReplica()
+    const copy = aCopy()
     const asked = { type: 'operation', term: 1, session: 2, acknowledged: 0, operation } as const
-    replica.apply(opening)
-    replica.apply({ ...asked, sequence: 1 })
-    replica.apply({ type: 'end-session', term: 1, session: 2, isClosing: false })
-    assert.deepEqual(ended(replica), [2])
-    live(replica, 4, 1_024)
-    assert.ok(!ended(replica).includes(2))
-    for (const sequence of [1, 2]) replica.apply({ ...asked, sequence })
-    assert.equal(replica.tree.revision, 1, 'nothing is applied in it any more')
-    const { term: lastTerm, index: lastIndex } = replica.last
-    const chunk = encodeSnapshot(replica)
+    copy.apply(opening)
+    copy.apply({ ...asked, sequence: 1 })
+    copy.apply({ type: 'end-session', term: 1, session: 2, isClosing: false })
+    assert.deepEqual(ended(copy), [2])
+    live(copy, 4, 1_024)
+    assert.ok(!ended(copy).includes(2))
+    for (const sequence of [1, 2]) copy.apply({ ...asked, sequence })
+    assert.equal(copy.tree.revision, 1, 'nothing is applied in it any more')
+    const { term: lastTerm, index: lastIndex } = copy.last
+    const chunk = encodeSnapshot(copy)
     const body = { type: 'snapshot-chunk', lastTerm, lastIndex, offset: 0 } as const
     holder.follow('b', 2)
     holder.receive<'snapshot-chunk'>('b', { ...body, total: chunk.length, chunk })

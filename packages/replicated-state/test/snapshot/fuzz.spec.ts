@@ -1,11 +1,11 @@
-/** A replica restored from a snapshot behaves like the original, whatever was undone before. */
+/** A copy restored from a snapshot behaves like the original, whatever was undone before. */
 import assert from 'node:assert/strict'
 import { seededRandom } from '@quorate/kernel'
 import { sized } from '@quorate/kernel/test-size'
 import type { Entry } from '../../src/index.ts'
 import type { KeyOperation, Operation } from '../../src/kv/operation.ts'
-import { Replica } from '../../src/kv/replica.ts'
 import { atOnce } from '../../src/kv/sliced.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { defaultLimits } from '../../src/limits.ts'
 import { SnapshotReader } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
@@ -14,7 +14,7 @@ import { configuration } from '../support/harness.ts'
 
 const seeds = sized({ quick: 50, full: 300 })
 
-describe('replicas and snapshots', () => {
+describe('copies and snapshots', () => {
   it(`agree on bytes, order, expiries and what follows, for ${seeds} random histories`, () => {
     const limitsOf = () => ({ ...defaultLimits, storeBytes: 9_000 })
     let failures = 0
@@ -86,10 +86,10 @@ describe('replicas and snapshots', () => {
           time,
         }
       }
-      let copies: Replica[] = []
-      const one = new Replica(undefined, limitsOf)
+      let copies: StateCopy[] = []
+      const one = new StateCopy(undefined, limitsOf)
       // Only `apply` has a shorter path for a write of one key.
-      const sliced = new Replica(undefined, limitsOf)
+      const sliced = new StateCopy(undefined, limitsOf)
       for (let i = 0; i < 200; i++) {
         const each = entry()
         const batch = one.apply(each)

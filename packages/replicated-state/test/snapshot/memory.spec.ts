@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import type { Stored } from '@quorate/kernel'
-import { Replica } from '../../src/kv/replica.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { Bench, configuration } from '../support/harness.ts'
@@ -13,9 +13,9 @@ import { recordsOf, storedAfter } from '../support/stored-records.ts'
 const mib = 2 ** 20
 
 function held(sizes: readonly number[], count: number): { values: number; buffers: number } {
-  const replica = new Replica()
-  replica.apply({ type: 'configuration', term: 0, configuration })
-  replica.apply({
+  const copy = new StateCopy()
+  copy.apply({ type: 'configuration', term: 0, configuration })
+  copy.apply({
     type: 'open-session',
     term: 0,
     session: { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 },
@@ -25,9 +25,9 @@ function held(sizes: readonly number[], count: number): { values: number; buffer
     const path = `/key-${String(i).padStart(6, '0')}`
     const operation = { type: 'set', path, value } as const
     const sequence = i + 1
-    replica.apply({ type: 'operation', term: 0, session: 2, sequence, acknowledged: i, operation })
+    copy.apply({ type: 'operation', term: 0, session: 2, sequence, acknowledged: i, operation })
   }
-  const read = decodeSnapshot(encodeSnapshot(replica))
+  const read = decodeSnapshot(encodeSnapshot(copy))
   assert.ok(read !== undefined)
   const buffers = new Set<ArrayBufferLike>()
   let values = 0

@@ -115,9 +115,9 @@ describe('snapshots', () => {
 
   it('is byte-for-byte the same after decoding', () => {
     const bytes = leader().state.digest()
-    const replica = decodeSnapshot(bytes)
-    assert.equal(replica?.tree.size, 29)
-    assert.equal(replica?.sessions.get(2)?.keys.size, 29)
+    const copy = decodeSnapshot(bytes)
+    assert.equal(copy?.tree.size, 29)
+    assert.equal(copy?.sessions.get(2)?.keys.size, 29)
     assert.equal(decodeSnapshot(bytes.subarray(0, bytes.length - 3)), undefined)
     assert.equal(decodeSnapshot(new Uint8Array([255, 255, 255])), undefined)
   })

@@ -6,7 +6,7 @@ import { MiniNetwork, type Node } from './network.ts'
 
 export interface LearnerClusterOptions {
   readonly learners: number
-  readonly hasGossip?: boolean
+  readonly hasPubsub?: boolean
   /** Voters whose acknowledgements lack the number of listeners, like those of 0.1.0. */
   readonly withoutListeners?: readonly PeerId[]
 }
@@ -27,9 +27,9 @@ export class LearnerCluster {
   publishMs = 1
   #writes = 0
 
-  constructor({ learners, hasGossip = true, withoutListeners = [] }: LearnerClusterOptions) {
+  constructor({ learners, hasPubsub = true, withoutListeners = [] }: LearnerClusterOptions) {
     const { net } = this
-    net.hasGossip = hasGossip
+    net.hasPubsub = hasPubsub
     const send = net.send.bind(net)
     net.send = (from, to, bytes) => {
       const message = withoutListeners.includes(from.id) ? decode(bytes) : undefined

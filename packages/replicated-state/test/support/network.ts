@@ -82,7 +82,7 @@ export class Node extends TestProcess<StateInput, StateEffect> {
       timing,
       restored: counter > 1 ? this.disk.stored() : undefined,
       compaction: this.net.compaction,
-      gossip: this.net.hasGossip,
+      gossip: this.net.hasPubsub,
       maySendExcerpts: () => this.net.maySendExcerpts,
     })
     this.boot(this.state)
@@ -157,7 +157,7 @@ export class Node extends TestProcess<StateInput, StateEffect> {
 
 export class MiniNetwork extends TestNetwork<Node> {
   readonly #links = new Map<string, Link>()
-  hasGossip = false
+  hasPubsub = false
   maySendExcerpts = true
   compaction = { keptEntries: 50, keptBytes: 1_000_000 }
   voters: readonly PeerId[] = []

@@ -185,7 +185,7 @@ describe('watches', () => {
     assert.equal(reported(queue)[0]?.[0], '~')
   })
 
-  it('a cursor waits until the replica knows its cluster, and goes on only in its own', () => {
+  it('a cursor waits until the copy knows its cluster, and goes on only in its own', () => {
     const world = new World()
     const [own, other] = ['c', 'd'].map((cluster) =>
       world.watch({ from: { cluster, epoch: 1, revision: 2 } }),
@@ -198,7 +198,7 @@ describe('watches', () => {
     assert.deepEqual(reported(other), ['~3 /a:3'])
   })
 
-  it('a cursor that is ahead of this replica waits for what comes after it', () => {
+  it('a cursor that is ahead of this copy waits for what comes after it', () => {
     const world = new World()
     const queue = world.watch({ from: { cluster: 'c', epoch: 1, revision: 2 } })
     for (let i = 0; i < 3; i++) world.set('/a')

@@ -48,7 +48,7 @@ export interface AddressProberOptions {
   readonly identify: (address: Address) => Promise<Identity>
   readonly handle: (input: NetworkInput) => void
   /** Whether the system is asked to confirm a refusal at this address. */
-  readonly trustsRefusals?: (address: Address) => boolean
+  readonly trustsClosedPort?: (address: Address) => boolean
 }
 
 interface Probe {
@@ -131,8 +131,8 @@ export class AddressProber implements Prober {
       if (connectedAt !== undefined || error?.code === 'ECONNRESET') {
         this.#onDropped(probe, connectedAt)
       } else if (localErrors.has(error?.code)) this.#retry(probe)
-      else if (error?.code === 'ECONNREFUSED' && this.#options.trustsRefusals?.(probe.address)) {
-        void this.#confirmRefusal(probe)
+      else if (error?.code === 'ECONNREFUSED' && this.#options.trustsClosedPort?.(probe.address)) {
+        void this.#confirmClosedPort(probe)
       } else {
         const closed = error?.code === 'ECONNREFUSED' && { isClosed: true }
         this.#finish(probe, { result: 'absent', ...closed })
@@ -143,7 +143,7 @@ export class AddressProber implements Prober {
   }
 
   /** A firewall may refuse connections to a running peer. */
-  async #confirmRefusal(probe: Probe): Promise<void> {
+  async #confirmClosedPort(probe: Probe): Promise<void> {
     release(probe)
     probe.cancelReport?.()
     const isRefused = await isPortFree(probe.address).catch(() => false)

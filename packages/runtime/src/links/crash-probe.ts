@@ -82,7 +82,7 @@ function probeTcp(host: string, port: number, report: Report): End {
     asked.on('error', (error) => {
       // The connection was accepted and reset. The reset can arrive before the `connect` event.
       if (isAccepted || isReset(error)) dropped()
-      else if (socket === asked) answer(isRefusal(error))
+      else if (socket === asked) answer(isClosedPort(error))
     })
     asked.once('end', dropped)
     asked.once('connect', () => {
@@ -97,7 +97,7 @@ function probeTcp(host: string, port: number, report: Report): End {
   return end
 }
 
-function isRefusal(error: Error): boolean {
+function isClosedPort(error: Error): boolean {
   return 'code' in error && error.code === 'ECONNREFUSED'
 }
 

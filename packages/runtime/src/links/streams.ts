@@ -17,7 +17,7 @@ import {
 import type { Authenticator } from '../auth/authenticator.ts'
 import { streamsAt, type Transport } from '../libp2p/transport.ts'
 import { isOnLoopback, isOnThisMachine } from '../net/this-machine.ts'
-import type { GossipPort } from '../pubsub/pubsub.ts'
+import type { PubsubPort } from '../pubsub/pubsub.ts'
 import { queueMicrotask } from '../time/real-time.ts'
 import { isRefused } from './crash-probe.ts'
 import { maxFrameBytes } from './frames.ts'
@@ -38,7 +38,7 @@ export interface OutboundOptions extends Pick<LinkOptions, 'protocol' | 'dial' |
   readonly clock: Clock
   readonly handle: (input: NetworkInput) => void
   /** Is notified of links that pubsub may use, before they are delivered as inputs. */
-  readonly gossip?: Pick<GossipPort, 'onLink' | 'onLinkClosed' | 'isPublishing'> | undefined
+  readonly gossip?: Pick<PubsubPort, 'onLink' | 'onLinkClosed' | 'isPublishing'> | undefined
 }
 
 export class OutboundStreams implements Streams {
@@ -157,7 +157,7 @@ export class OutboundStreams implements Streams {
     }
     if (
       !transport.showsCrash ||
-      !this.#believesRefusal(peer, address) ||
+      !this.#believesClosedPort(peer, address) ||
       this.#verifying >= maxVerifications
     ) {
       this.#options.clock.soon(() => report(false))
@@ -185,7 +185,7 @@ export class OutboundStreams implements Streams {
    * of a running peer to another device, or to this machine. So an address of this machine counts
    * only if it already was one when the link was dialled.
    */
-  #believesRefusal(peer: PeerId, address: Address): boolean {
+  #believesClosedPort(peer: PeerId, address: Address): boolean {
     if (isOnLoopback(address)) return true
     return this.#localPeers.has(peer) && isOnThisMachine(address)
   }

@@ -10,7 +10,7 @@ export function frameProtocol(cluster: string): string {
 }
 
 /** The topic that this cluster publishes on. */
-export function gossipTopic(cluster: string): string {
+export function pubsubTopic(cluster: string): string {
   return `/quorate/1/${cluster}`
 }
 

@@ -22,7 +22,7 @@ const maxInboundStreams = 2
 const firstRetryMs = 1_000
 const maxRetryMs = 60_000
 
-interface GossipPeer {
+interface PubsubPeer {
   /** The connection of our link to the peer, while it is open. */
   connection: Connection | undefined
   id: Libp2pId
@@ -34,10 +34,10 @@ interface GossipPeer {
   retry: NodeJS.Timeout | undefined
 }
 
-export class GossipPeers {
+export class PubsubPeers {
   readonly #libp2p: Libp2p
   readonly #isAdmitted: (connection: Connection) => boolean
-  readonly #peers = new Map<PeerId, GossipPeer>()
+  readonly #peers = new Map<PeerId, PubsubPeer>()
   #topology: Topology | undefined
   #isListening = false
   #isClosed = false
@@ -96,7 +96,7 @@ export class GossipPeers {
   }
 
   /** Connects the peer to gossipsub if a stream is needed, and disconnects it otherwise. */
-  #serve(peer: GossipPeer): void {
+  #serve(peer: PubsubPeer): void {
     if (this.#isClosed) return
     const { connection, inbound, id } = peer
     clearTimeout(peer.retry)
@@ -128,7 +128,7 @@ export class GossipPeers {
   }
 
   /** Returns the restricted connection that gossipsub sees for our link to a peer. */
-  #seenBy(peer: GossipPeer): Connection {
+  #seenBy(peer: PubsubPeer): Connection {
     const seen: Partial<Connection> = {
       remotePeer: peer.id,
       direction: 'outbound',
@@ -140,7 +140,7 @@ export class GossipPeers {
     return seen as Connection
   }
 
-  async #open(peer: GossipPeer, ...[protocols, options]: Parameters<NewStream>): Promise<Stream> {
+  async #open(peer: PubsubPeer, ...[protocols, options]: Parameters<NewStream>): Promise<Stream> {
     const { connection } = peer
     if (connection === undefined) throw new Error('there is no link to that peer')
     try {
@@ -161,7 +161,7 @@ export class GossipPeers {
     }
   }
 
-  #retry(peer: GossipPeer): void {
+  #retry(peer: PubsubPeer): void {
     if (this.#isClosed || peer.connection === undefined) return
     clearTimeout(peer.retry)
     const waitMs = Math.min(firstRetryMs * 2 ** peer.failures, maxRetryMs)
@@ -170,7 +170,7 @@ export class GossipPeers {
     peer.retry.unref()
   }
 
-  #peer(id: PeerId, libp2pId: Libp2pId): GossipPeer {
+  #peer(id: PeerId, libp2pId: Libp2pId): PubsubPeer {
     let peer = this.#peers.get(id)
     if (peer === undefined) {
       peer = {

@@ -12,11 +12,11 @@ import type { MessageCipher } from '../auth/encryption.ts'
 import type { Counters } from '../counters.ts'
 import type { Node } from '../libp2p/node.ts'
 import { addGossipsubCleanup } from '../libp2p/patches/cleanup.ts'
-import { gossipTopic } from '../net/cluster-tag.ts'
-import { GossipPeers } from './peers.ts'
+import { pubsubTopic } from '../net/cluster-tag.ts'
+import { PubsubPeers } from './peers.ts'
 
 /** Maximum length of a published or received message. */
-export const maxGossipBytes = 2 ** 20
+export const maxPubsubBytes = 2 ** 20
 
 /** Maximum overhead of encryption, signature, key and topic. */
 const maxEnvelopeBytes = 4_096
@@ -30,7 +30,7 @@ const seenMs = 10_000
 /** How often gossipsub expires old entries. Its default would wake the process every second. */
 const forgetEveryMs = 5_000
 
-export interface GossipPortOptions {
+export interface PubsubPortOptions {
   readonly node: Node
   readonly cluster: string
   readonly cipher: MessageCipher
@@ -45,12 +45,12 @@ type GossipSub = ReturnType<ReturnType<typeof gossipsub>> & {
   readonly stop: () => Promise<void>
 }
 
-export class GossipPort implements Gossip {
+export class PubsubPort implements Gossip {
   readonly #counters: Counters
   readonly #topic: string
   readonly #cipher: MessageCipher
-  readonly #handle: GossipPortOptions['handle']
-  readonly #peers: GossipPeers
+  readonly #handle: PubsubPortOptions['handle']
+  readonly #peers: PubsubPeers
   readonly #gossipsub: GossipSub
   #waiting: Uint8Array[] = []
   #waitingBytes = 0
@@ -58,12 +58,12 @@ export class GossipPort implements Gossip {
   #isListening = false
   #state: 'new' | 'open' | 'closed' = 'new'
 
-  constructor({ node, cluster, cipher, isAdmitted, counters, handle }: GossipPortOptions) {
+  constructor({ node, cluster, cipher, isAdmitted, counters, handle }: PubsubPortOptions) {
     this.#counters = counters
-    this.#topic = gossipTopic(cluster)
+    this.#topic = pubsubTopic(cluster)
     this.#cipher = cipher
     this.#handle = handle
-    this.#peers = new GossipPeers(node.libp2p, isAdmitted)
+    this.#peers = new PubsubPeers(node.libp2p, isAdmitted)
     const make = gossipsub(gossipsubOptions(this.#topic, counters))
     this.#gossipsub = make(componentsOf(node, this.#peers)) as GossipSub
     this.#gossipsub.addEventListener('message', ({ detail: message }) => {
@@ -93,7 +93,7 @@ export class GossipPort implements Gossip {
   publish(bytes: Uint8Array): void {
     const { byteLength } = bytes
     const isQueueFull = this.#waitingBytes + byteLength > maxWaitingBytes
-    if (this.#state === 'closed' || byteLength > maxGossipBytes || isQueueFull) {
+    if (this.#state === 'closed' || byteLength > maxPubsubBytes || isQueueFull) {
       this.#counters.gossipDropped++
       return
     }
@@ -131,7 +131,7 @@ export class GossipPort implements Gossip {
       this.#counters.gossipUnopened++
       return
     }
-    if (bytes.byteLength > maxGossipBytes) {
+    if (bytes.byteLength > maxPubsubBytes) {
       this.#counters.gossipRefused++
       return
     }
@@ -165,8 +165,8 @@ export class GossipPort implements Gossip {
   }
 }
 
-/** gossipsub can use nothing but the streams that `GossipPeers` gives it. */
-function componentsOf({ libp2p, privateKey }: Node, peers: GossipPeers): GossipSubComponents {
+/** gossipsub can use nothing but the streams that `PubsubPeers` gives it. */
+function componentsOf({ libp2p, privateKey }: Node, peers: PubsubPeers): GossipSubComponents {
   const connectionManager = {
     openConnection: () => Promise.reject(new Error('gossip never dials')),
   } as unknown as GossipSubComponents['connectionManager']
@@ -202,7 +202,7 @@ function gossipsubOptions(topic: string, counters: Counters): Partial<GossipsubO
     seenTTL: seenMs,
     heartbeatInterval: forgetEveryMs,
     scoreParams: { IPColocationFactorWeight: 0, decayInterval: forgetEveryMs },
-    maxInboundDataLength: maxGossipBytes + maxEnvelopeBytes,
+    maxInboundDataLength: maxPubsubBytes + maxEnvelopeBytes,
     maxOutboundBufferSize: maxWaitingBytes,
     maxTopicBytesPerPeer: 16_384,
     decodeRpcLimits: {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { Connection, Libp2p, Stream, StreamHandler, Topology } from '@libp2p/interface'
-import { GossipPeers } from '../../src/pubsub/peers.ts'
+import { PubsubPeers } from '../../src/pubsub/peers.ts'
 
 const peerId = { toString: () => 'b' }
 
@@ -19,7 +19,7 @@ class FakeStream extends EventTarget {
 class Bench {
   readonly calls: string[] = []
   readonly opened: FakeStream[] = []
-  readonly peers: GossipPeers
+  readonly peers: PubsubPeers
   readonly admitted = new Set<Connection>()
   offered: Connection | undefined
   /** Whether the other end refuses streams. */
@@ -42,7 +42,7 @@ class Bench {
       },
     }
     const isAdmitted = (connection: Connection) => this.admitted.has(connection)
-    this.peers = new GossipPeers(libp2p as unknown as Libp2p, isAdmitted)
+    this.peers = new PubsubPeers(libp2p as unknown as Libp2p, isAdmitted)
     const { registrar } = this.peers
     const topology: Topology = {
       onConnect: (id, connection) => {

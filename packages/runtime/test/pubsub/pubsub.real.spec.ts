@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { encryptionOverheadBytes } from '../../src/auth/encryption.ts'
-import { maxGossipBytes } from '../../src/pubsub/pubsub.ts'
+import { maxPubsubBytes } from '../../src/pubsub/pubsub.ts'
 import { onEachTransport } from '../support/each-transport.ts'
 import { processTimeoutMs, until } from '../support/until.ts'
 import { bytes, closeAll, link, type Recorded } from '../support/world.ts'
@@ -77,9 +77,9 @@ onEachTransport('gossip', function ({ transport, byOther, record, spawn }) {
 
   it('that is too long, or too much at a time, is not published', async () => {
     const a = await record()
-    a.ports.gossip?.publish(new Uint8Array(maxGossipBytes + 1))
+    a.ports.gossip?.publish(new Uint8Array(maxPubsubBytes + 1))
     assert.equal(a.ports.counters.gossipDropped, 1)
-    for (let i = 0; i < 5; i++) a.ports.gossip?.publish(new Uint8Array(maxGossipBytes))
+    for (let i = 0; i < 5; i++) a.ports.gossip?.publish(new Uint8Array(maxPubsubBytes))
     assert.equal(a.ports.counters.gossipDropped, 2)
     await until('the rest is published', () => a.ports.counters.gossipOut === 4)
   })
@@ -89,9 +89,9 @@ onEachTransport('gossip', function ({ transport, byOther, record, spawn }) {
     await join(a, b)
     b.ports.gossip?.listen(true)
     await reach(a, b)
-    a.ports.gossip?.publish(new Uint8Array(maxGossipBytes))
+    a.ports.gossip?.publish(new Uint8Array(maxPubsubBytes))
     await until('it arrives', () =>
-      b.of('gossip').some(({ bytes: { byteLength } }) => byteLength === maxGossipBytes),
+      b.of('gossip').some(({ bytes: { byteLength } }) => byteLength === maxPubsubBytes),
     )
   })
 
@@ -141,12 +141,12 @@ onEachTransport('gossip', function ({ transport, byOther, record, spawn }) {
     child.process.kill('SIGSTOP')
     const { gossipOut: before } = a.ports.counters
     for (let i = 1; i <= 16; i++) {
-      a.ports.gossip?.publish(new Uint8Array(maxGossipBytes))
+      a.ports.gossip?.publish(new Uint8Array(maxPubsubBytes))
       await until('it is published', () => a.ports.counters.gossipOut >= before + i)
     }
     child.process.kill('SIGCONT')
     await until('the child hears gossip again', hears(2))
-    assert.ok(heard(maxGossipBytes) < 16, 'some of it was dropped')
+    assert.ok(heard(maxPubsubBytes) < 16, 'some of it was dropped')
     assert.deepEqual(a.of('link-closed'), [])
   })
 
@@ -176,8 +176,8 @@ onEachTransport('gossip with a secret', function ({ record }) {
     b.ports.gossip?.listen(true)
     await reach(a, b)
     a.ports.gossip?.publish(bytes(1, 2))
-    a.ports.gossip?.publish(new Uint8Array(maxGossipBytes))
-    await until('it arrives', () => b.ports.counters.gossipBytesIn > maxGossipBytes)
+    a.ports.gossip?.publish(new Uint8Array(maxPubsubBytes))
+    await until('it arrives', () => b.ports.counters.gossipBytesIn > maxPubsubBytes)
     assert.deepEqual(values(b), [0x0102])
     const { gossipIn, gossipBytesIn, gossipUnopened } = b.ports.counters
     const plain = b.of('gossip').reduce((sum, { bytes: { byteLength } }) => sum + byteLength, 0)

@@ -18,15 +18,15 @@ import { Oracle, type OracleListener } from './oracle.ts'
 import { Outvoted } from './outvoted.ts'
 import { QueueChecks } from './queues/queue-checks.ts'
 import { Bootstraps } from './raft/bootstraps.ts'
+import { EqualCopies } from './raft/equal-copies.ts'
 import { FirstTokens } from './raft/first-tokens.ts'
 import { Identities } from './raft/identities.ts'
-import { LeaderLeases } from './raft/leases.ts'
+import { LeaderLeases } from './raft/leader-leases.ts'
 import type { Liveness } from './raft/liveness.ts'
 import { LogChecker } from './raft/log.ts'
 import { LostDisks } from './raft/lost-disks.ts'
 import { Members } from './raft/members.ts'
 import { ReadIndexes } from './raft/read-indexes.ts'
-import { Replicas } from './raft/replicas.ts'
 import { Terms } from './raft/terms.ts'
 import { VoterSets } from './raft/voter-sets.ts'
 import { Rejoins } from './rejoins.ts'
@@ -87,7 +87,7 @@ export function watchAll(simulation: Simulation, watched: Watched, kept?: Lastin
     expiries,
     new ProvenCrashes(simulation),
     new ReserveUse(simulation, history, oracle),
-    new Replicas(simulation, oracle),
+    new EqualCopies(simulation, oracle),
     new LocalReads(simulation),
     workload,
     new Operations(simulation, history, oracle),

@@ -69,7 +69,7 @@ export function hasLifelines(seed: number): boolean {
 }
 
 /** Whether a refusal can be crash evidence. */
-export function hasRefusals(plan: Plan): boolean {
+export function trustsClosedPorts(plan: Plan): boolean {
   return plan.isOneMachine || plan.auto?.kind === 'host'
 }
 
@@ -120,7 +120,7 @@ export interface Plan {
   /** The limit on the total size of all keys. In a fifth of the seeds the store sometimes fills. */
   readonly storeBytes: number
   /** Whether peers have a pubsub port. False in a third of the seeds. */
-  readonly hasGossip: boolean
+  readonly hasPubsub: boolean
   /** Whether a restarted peer listens on a new port. True in a third of the seeds with disks. */
   readonly isMoving: boolean
   /**
@@ -212,7 +212,7 @@ const defaultPlan: Plan = {
   partBytes: 128,
   reemittedEntries: 0,
   storeBytes: defaultLimits.storeBytes,
-  hasGossip: true,
+  hasPubsub: true,
   isMoving: false,
   leftBehind: 0,
   endsAtOnce: false,
@@ -329,7 +329,7 @@ function drawClassicPlan(world: World): Plan {
     partBytes: world.pick([64, 256, 1_048_576]),
     reemittedEntries: world.pick([0, 0, 5, 4_096]),
     storeBytes: world.chance(0.2) ? smallStoreBytes : defaultLimits.storeBytes,
-    hasGossip: world.chance(2 / 3),
+    hasPubsub: world.chance(2 / 3),
     isMoving: world.chance(1 / 3),
     leftBehind: world.chance(0.25) ? 0.7 : 0,
     endsAtOnce: world.chance(0.25),

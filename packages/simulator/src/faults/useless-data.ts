@@ -2,7 +2,7 @@
  * The last phase of some seeds on a LAN: one device starts from an image that was taken during the faults,
  * or a new one starts a cluster out of reach. Either must end up in the cluster, under packet loss.
  */
-import { LeaderLeases } from '../checkers/raft/leases.ts'
+import { LeaderLeases } from '../checkers/raft/leader-leases.ts'
 import { Rejoins } from '../checkers/rejoins.ts'
 import { Yields } from '../checkers/yields.ts'
 import type { DiskImage, SimulatedPeer } from '../peer.ts'

@@ -1,7 +1,7 @@
 /** Builds large clusters whose peers share a few cores. */
 import type { Timing } from '@quorate/kernel'
 import { addressAt } from '../auto/orchestrator.ts'
-import { LeaderLeases } from '../checkers/raft/leases.ts'
+import { LeaderLeases } from '../checkers/raft/leader-leases.ts'
 import { coldStart, Processor } from '../world/processor.ts'
 import { SimulatedList } from '../world/replica-list.ts'
 import type { Scenario } from './scenario.ts'

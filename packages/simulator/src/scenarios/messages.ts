@@ -20,7 +20,7 @@ export interface Selection {
   readonly from?: SimulatedPeer | undefined
   readonly to?: SimulatedPeer | undefined
   /** True selects only pubsub messages, and false only the others. */
-  readonly isGossip?: boolean
+  readonly isPubsub?: boolean
   /** True selects only copies of heartbeats and their answers, and false only the others. */
   readonly isDatagram?: boolean
   readonly when: Message['type'] | ((message: Message) => boolean)
@@ -43,8 +43,8 @@ export class Held {
   }
 
   takes(from: string, { process, path }: Arrivals, message: Message): boolean {
-    const { from: sender, to: receiver, isGossip, isDatagram, when } = this.#selection
-    if (isGossip !== undefined && isGossip !== (path === 'gossip')) return false
+    const { from: sender, to: receiver, isPubsub, isDatagram, when } = this.#selection
+    if (isPubsub !== undefined && isPubsub !== (path === 'gossip')) return false
     if (isDatagram !== undefined && isDatagram !== (path === 'datagram')) return false
     if (sender !== undefined && sender.id !== from) return false
     if (receiver !== undefined && receiver.id !== process.id) return false

@@ -27,7 +27,7 @@ export interface Read {
   readonly calledAt: number
   isWithdrawn: boolean
   returnedAt: number | undefined
-  /** The replica's applied index at the time of the read. */
+  /** The copy's applied index at the time of the read. */
   appliedIndex: number
   /** The value and version, or the names. */
   seen: SeenKey | readonly string[] | undefined

@@ -164,7 +164,7 @@ function drawOperation(world: World, run: ProcessRun): (value: Uint8Array) => Op
   if (group < 0.3) return drawEphemeral(world)
   const path = world.pick(group < 0.5 ? nested : plain)
   const kind = world.random.next()
-  // Take the expected version from the local replica, as a careful application would.
+  // Take the expected version from the local copy, as a careful application would.
   const version = run.host.cluster.state.tree.get(path)?.version ?? 0
   if (kind < 0.3) return (value) => ({ type: 'set', path, value })
   if (kind < 0.55) {

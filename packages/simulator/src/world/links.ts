@@ -66,7 +66,7 @@ export interface LinkOptions {
    */
   readonly leftBehind?: number | undefined
   /** Whether a refusal is crash evidence, as on one machine. @default true */
-  readonly trustsRefusals?: boolean
+  readonly trustsClosedPort?: boolean
   /** Called for every frame sent on an open link. */
   readonly observe?: (from: SimulatedProcess, to: PeerId, frame: Uint8Array) => void
   /** Decides whether and when a frame is delivered. By default it is delivered on arrival. */
@@ -434,7 +434,7 @@ export class LinkNetwork {
       from.arrive('stream', () => {
         this.#handles.get(from)?.({ type: 'verified', peer, address, refused })
       })
-    if (this.#options.trustsRefusals === false)
+    if (this.#options.trustsClosedPort === false)
       return void this.#world.after(0, () => answer(false))
     const isRefused = () => this.#topology.at(address) === undefined
     const rtt = () =>

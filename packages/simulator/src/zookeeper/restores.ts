@@ -13,7 +13,7 @@ export function keepRestoring(simulation: Simulation, id = 1): void {
   const { run } = world.pick(simulation.peers)
   if (run === undefined) return
   const { state } = run.host.cluster
-  // The replicas must refuse a zxid that the cluster has not reached.
+  // The copies must refuse a zxid that the cluster has not reached.
   const saved = world.chance(0.2) ? 2 ** 30 : Math.floor(world.between(0, state.tree.revision))
   const operation = world.chance(0.3) ? deletion : restoreOf(saved)
   dispatch(run, { type: 'operate', operations: [{ id, operation }] })

@@ -30,7 +30,7 @@ export function runZooKeeper(simulation: Simulation, plan: ZooKeeperPlan): numbe
   if (clients.some(({ wroteAt }) => wroteAt < world.now - 3_000)) {
     simulation.report('V1', 'a ZooKeeper client cannot write, although the faults have ended')
   }
-  compareReplicas(simulation)
+  compareCopies(simulation)
   return clients.reduce((sum, { replies }) => sum + replies, 0)
 }
 
@@ -56,13 +56,13 @@ function injectFault(simulation: Simulation): void {
   }
 }
 
-/** Some replicas have restarted or installed a snapshot, so this covers the records and leases in it. */
-function compareReplicas(simulation: Simulation): void {
+/** Some copies have restarted or installed a snapshot, so this covers the records and leases in it. */
+function compareCopies(simulation: Simulation): void {
   const states = simulation.runs().map(({ host }) => host.cluster.state)
   const isLevel = () => new Set(states.map(({ appliedIndex }) => appliedIndex)).size === 1
   const until = simulation.world.now + 2_000
   while (!isLevel() && simulation.world.step(until)) {}
   if (new Set(states.map((state) => state.digest().join())).size > 1) {
-    simulation.report('L3', 'the replicas differ at the end of the run')
+    simulation.report('L3', 'the copies differ at the end of the run')
   }
 }

@@ -83,7 +83,7 @@ export class Connection implements Client {
   #handshake: Handshake | undefined
   /** The command that opens or attaches the lease. */
   #command: number | undefined
-  /** Whether the replica has all that was committed when the handshake arrived. */
+  /** Whether the copy has all that was committed when the handshake arrived. */
   #hasCaughtUp = false
   /** Whether the handshake was given to the log. */
   #isSubmitted = false

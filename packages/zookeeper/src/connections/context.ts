@@ -4,7 +4,7 @@ import {
   type LeaseAction,
   type Operation,
   type OperationResult,
-  type Replica,
+  type StateCopy,
   type Submission,
   sizeOf,
 } from '@quorate/replicated-state'
@@ -48,7 +48,7 @@ export class GatewayContext {
     this.subtrees = new Subtrees(options.subtrees)
   }
 
-  get replica(): Replica {
+  get copy(): StateCopy {
     return this.options.peer.cluster.state.replica
   }
 

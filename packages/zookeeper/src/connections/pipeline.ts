@@ -82,7 +82,7 @@ export class Pipeline {
     return this.#slots.length
   }
 
-  /** Whether a read has seen the replica and is not answered yet. Later events must follow its reply. */
+  /** Whether a read has seen the copy and is not answered yet. Later events must follow its reply. */
   get isReading(): boolean {
     return this.#slots.first?.reading !== undefined
   }
@@ -167,12 +167,12 @@ export class Pipeline {
   #perform(slot: Slot): Slot['done'] {
     if (slot.reading !== undefined) return this.#continueRead(slot.reading)
     if (!this.#client.takesReplies) return void this.#context.longReplies.leave(this.#client)
-    const { replica } = this.#context
+    const { copy } = this.#context
     const { credentials } = this.#client
     const { request } = slot
-    const now = (answer: Answer) => ({ revision: replica.tree.revision, answer })
+    const now = (answer: Answer) => ({ revision: copy.tree.revision, answer })
     if (request.type === 'close') return undefined
-    const isHeld = this.#client.hasWatches && this.#waitsForEvents(replica.tree.revision)
+    const isHeld = this.#client.hasWatches && this.#waitsForEvents(copy.tree.revision)
     // A ping cannot wait, so its reply repeats the last zxid.
     if (request.type === 'ping') return isHeld ? { revision: 0, answer: errors.ok } : now(errors.ok)
     if (isHeld) return undefined
@@ -200,14 +200,14 @@ export class Pipeline {
   }
 
   #beginRead(slot: Slot, query: Query): Slot['done'] {
-    const { replica, backlog, longReplies } = this.#context
-    const { revision } = replica.tree
+    const { copy, backlog, longReplies } = this.#context
+    const { revision } = copy.tree
     // A new watch must not get the events of changes that the reply already shows.
     const isEarly = backlog.revision !== undefined && setsWatches(query)
     if (isEarly && this.#waitsForEvents(revision)) return undefined
-    if (!isLong(query, this.#client, replica)) longReplies.leave(this.#client)
+    if (!isLong(query, this.#client, copy)) longReplies.leave(this.#client)
     else if (!longReplies.enter(this.#client)) return undefined
-    const answer = answerQuery(query, this.#client, replica)
+    const answer = answerQuery(query, this.#client, copy)
     if (typeof answer === 'object') {
       slot.reading = { revision, work: answer }
       return this.#continueRead(slot.reading)
@@ -230,11 +230,11 @@ export class Pipeline {
   }
 
   #write(slot: Slot, write: Write): void {
-    const { options, replica, budget } = this.#context
+    const { options, copy, budget } = this.#context
     budget.spend(costs.request + costOfBytes(slot.bytes))
     // As for native callers, deletes wait for disk space, because a released lock must go.
     if (this.#context.lacksDiskSpace && write.changes.some((change) => 'data' in change)) {
-      slot.done = { revision: replica.tree.revision, answer: errors.system }
+      slot.done = { revision: copy.tree.revision, answer: errors.system }
       return this.#client.warn('disk-full')
     }
     const { identities } = this.#client

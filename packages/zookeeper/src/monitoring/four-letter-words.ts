@@ -55,7 +55,7 @@ function ifTrusted(name: string, word: Word): Word {
 }
 
 function summary({ context, connections }: Monitored, clientList: string): string {
-  const { epoch, tree } = context.replica
+  const { epoch, tree } = context.copy
   const { received, sent, latency } = context.traffic
   const lines = [
     `Latency min/avg/max: ${latency.min}/${latency.avg}/${latency.max}`,
@@ -106,7 +106,7 @@ function watchSummary({ context, connections, watches }: Monitored): string {
 
 /** Unlike ZooKeeper's, it has no paths: ACLs may hide them, and there may be millions. */
 function sessions({ context }: Monitored): string {
-  const { leases } = context.replica
+  const { leases } = context.copy
   const lines = Array.from(leases.alive(), ({ epoch, handle, timeoutMs, keys }) => {
     return `0x${tokenOf(epoch, handle).toString(16)}\t${timeoutMs}ms\t${keys.size} ephemerals\n`
   })

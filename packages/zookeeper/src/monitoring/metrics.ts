@@ -10,7 +10,7 @@ export const version = '3.8.0-quorate'
 const maxSyncedLag = 4_096
 
 export function metricsOf({ context, connections, watches }: Monitored): object {
-  const { tree, records, leases } = context.replica
+  const { tree, records, leases } = context.copy
   const { received, sent, latency } = context.traffic
   const { uptimeMs, openFiles, maxFiles } = context.options.figures?.() ?? {}
   const closed = [...context.closed].map(([why, count]) => [
@@ -45,7 +45,7 @@ export function modeOf({ options }: GatewayContext): string {
   return options.peer.cluster.election.role === 'leader' ? 'leader' : 'follower'
 }
 
-function countEphemerals({ replica: { leases, sessions }, budget }: GatewayContext): number {
+function countEphemerals({ copy: { leases, sessions }, budget }: GatewayContext): number {
   const owners = [...leases.alive(), ...sessions.alive()]
   budget.spend(costs.item * owners.length)
   return owners.reduce((sum, { keys }) => sum + keys.size, 0)

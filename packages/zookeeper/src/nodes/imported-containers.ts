@@ -1,7 +1,7 @@
 /**
  * Deletes imported containers once they have been used again. An import leaves out ephemeral nodes,
  * and so empties the parent of every lock and latch. It gives such a container the longest time to live,
- * which replicas of every release apply alike. Ending that container is therefore left to the gateways.
+ * which copies of every release apply alike. Ending that container is therefore left to the gateways.
  */
 import type { Instant } from '@quorate/kernel'
 import { maxTtlMs, type NodeRecord, type Operation } from '@quorate/replicated-state'
@@ -28,9 +28,9 @@ export class ImportedContainers {
   step(now: Instant): void {
     this.dueAt ??= now + containerScanEveryMs
     if (now < this.dueAt) return
-    const { replica, options } = this.#context
-    if (options.peer.isSessionHeld && replica.tree.nextExpiry !== undefined) {
-      this.#scan ??= replica.records.walk()
+    const { copy, options } = this.#context
+    if (options.peer.isSessionHeld && copy.tree.nextExpiry !== undefined) {
+      this.#scan ??= copy.records.walk()
       this.dueAt = now + sweepEveryMs
       if (!this.#continue(this.#scan)) return
     }
@@ -53,7 +53,7 @@ export class ImportedContainers {
   }
 
   #deleteIfIdle({ path, childrenChanged }: NodeRecord): boolean {
-    const { tree } = this.#context.replica
+    const { tree } = this.#context.copy
     const key = tree.get(path)
     if (key?.ttlMs !== maxTtlMs || tree.hasChildren(path)) return false
     this.#empty.set(path, childrenChanged)

@@ -1,11 +1,11 @@
-/** The replica as ZooKeeper's clients see it: with implicit parents, the root and `/zookeeper`. */
+/** The copy as ZooKeeper's clients see it: with implicit parents, the root and `/zookeeper`. */
 import {
   type Acl,
   type NodeStat,
   nameOf,
-  type Replica,
   rights,
   rootPath,
+  type StateCopy,
 } from '@quorate/replicated-state'
 
 export interface Node {
@@ -36,7 +36,7 @@ export function isReservedNode(path: string): boolean {
   return reservedChildren.has(path)
 }
 
-export function nodeAt({ tree, records }: Replica, path: string): Node | undefined {
+export function nodeAt({ tree, records }: StateCopy, path: string): Node | undefined {
   if (isReserved(path)) {
     const children = reservedChildren.get(path)?.length
     return children === undefined ? undefined : reservedNode(children)
@@ -51,7 +51,7 @@ export function nodeAt({ tree, records }: Replica, path: string): Node | undefin
 }
 
 /** The names of the children as they are now, however late the caller goes through them. */
-export function childrenAt({ tree, records }: Replica, path: string): Iterable<string> {
+export function childrenAt({ tree, records }: StateCopy, path: string): Iterable<string> {
   if (isReserved(path)) return reservedChildren.get(path) ?? []
   return namesOf(tree.childPaths(path), path === rootPath && !records.exists(reservedRoot))
 }
@@ -62,7 +62,7 @@ function* namesOf(paths: Iterable<string>, addsReserved: boolean): Iterable<stri
 }
 
 /** Counts the nodes at any depth below the path. */
-export function countBelow({ tree, records }: Replica, path: string): number {
+export function countBelow({ tree, records }: StateCopy, path: string): number {
   if (isReserved(path)) return reservedChildren.get(path)?.length ?? 0
   if (path !== rootPath) return tree.countBelow(path)
   const hidden = records.exists(reservedRoot) ? 1 + tree.countBelow(reservedRoot) : 0

@@ -1,5 +1,5 @@
 /**
- * Answers the requests that need only the local replica, and sets their watches. A request whose
+ * Answers the requests that need only the local copy, and sets their watches. A request whose
  * work grows with the tree or with its own size takes what it needs at once, and is encoded in slices.
  */
 import {
@@ -7,9 +7,9 @@ import {
   type Identity,
   type NodeEvent,
   permits,
-  type Replica,
   rights,
   type Sliced,
+  type StateCopy,
 } from '@quorate/replicated-state'
 import type { Subtrees } from '../access/subtrees.ts'
 import type { Excess, Refusal } from '../contract.ts'
@@ -57,11 +57,11 @@ const maxMultiReadBytes = maxUnsentBytes / 2
 const leastBytes = { data: 81, name: 5 }
 const namesPerSlice = 32
 
-/** An answer, or the work that makes it. The first slice must run before the replica changes. */
+/** An answer, or the work that makes it. The first slice must run before the copy changes. */
 export type Answering = Answer | Sliced<Answer>
 
 /** Whether the reply has more than `maxShortReplyItems` items. */
-export function isLong(query: Query, asker: Asker, { tree, leases }: Replica): boolean {
+export function isLong(query: Query, asker: Asker, { tree, leases }: StateCopy): boolean {
   let items = query.type === 'getEphemerals' ? (leases.get(asker.lease)?.keys.size ?? 0) : 0
   for (const each of query.type === 'multiRead' ? query.reads : [query]) {
     const isListing = each.type === 'getChildren' || each.type === 'getChildren2'
@@ -76,25 +76,23 @@ export function setsWatches(query: Query): boolean {
   return 'watch' in query ? query.watch : query.type === 'setWatches' || query.type === 'addWatch'
 }
 
-export function answerQuery(query: Query, asker: Asker, replica: Replica): Answering {
+export function answerQuery(query: Query, asker: Asker, copy: StateCopy): Answering {
   switch (query.type) {
     case 'multiRead':
-      return readAll(query.reads, asker, replica)
+      return readAll(query.reads, asker, copy)
     case 'getAcl':
-      return readAcl(query.path, asker, replica)
+      return readAcl(query.path, asker, copy)
     case 'getAllChildrenNumber': {
-      const node = readable(query.path, asker, replica)
-      return typeof node === 'number'
-        ? node
-        : (writer) => writer.int(countBelow(replica, query.path))
+      const node = readable(query.path, asker, copy)
+      return typeof node === 'number' ? node : (writer) => writer.int(countBelow(copy, query.path))
     }
     case 'getEphemerals':
-      return listEphemerals([...(replica.leases.get(asker.lease)?.keys ?? [])], query.path.trim())
+      return listEphemerals([...(copy.leases.get(asker.lease)?.keys ?? [])], query.path.trim())
     case 'whoAmI':
       return (writer) =>
         writer.list(asker.identities, (id) => writer.text(id.scheme).text(userOf(id)))
     case 'setWatches':
-      return restoreWatches(query, asker, replica)
+      return restoreWatches(query, asker, copy)
     case 'addWatch': {
       const kind = addedKinds[query.mode]
       if (kind === undefined) return errors.badArguments
@@ -110,15 +108,15 @@ export function answerQuery(query: Query, asker: Asker, replica: Replica): Answe
       return errors.ok
     }
     default:
-      return read(query, asker, replica)
+      return read(query, asker, copy)
   }
 }
 
 /** `tally` gets the least size of the answer. */
-function read(request: NodeRead, asker: Asker, replica: Replica, tally = { bytes: 0 }): Answering {
+function read(request: NodeRead, asker: Asker, copy: StateCopy, tally = { bytes: 0 }): Answering {
   const { type, path, watch } = request
-  if (!asker.subtrees.contains(path)) return readAncestor(request, asker, replica)
-  const node = readable(path, asker, replica)
+  if (!asker.subtrees.contains(path)) return readAncestor(request, asker, copy)
+  const node = readable(path, asker, copy)
   const isOfData = type === 'exists' || type === 'getData'
   // Only exists leaves a watch on a missing node.
   if (watch && (typeof node !== 'number' || (type === 'exists' && node === errors.noNode))) {
@@ -129,9 +127,9 @@ function read(request: NodeRead, asker: Asker, replica: Replica, tally = { bytes
   tally.bytes += isOfData ? leastBytes.data + stat.dataBytes : leastBytes.name * stat.children
   const writeEnd = (writer: JuteWriter) => {
     if (type === 'getData') writer.buffer(node.data)
-    if (type !== 'getChildren') writeStat(writer, stat, replica.records)
+    if (type !== 'getChildren') writeStat(writer, stat, copy.records)
   }
-  return isOfData ? writeEnd : list(stat.children, childrenAt(replica, path), writeEnd)
+  return isOfData ? writeEnd : list(stat.children, childrenAt(copy, path), writeEnd)
 }
 
 function* list(
@@ -161,25 +159,25 @@ function* listEphemerals(owned: readonly string[], prefix: string): Sliced<Answe
 }
 
 /** Outside its subtrees, a client can only find and list their ancestors, and cannot watch. */
-function readAncestor({ type, path, watch }: NodeRead, asker: Asker, replica: Replica): Answer {
+function readAncestor({ type, path, watch }: NodeRead, asker: Asker, copy: StateCopy): Answer {
   const names = asker.subtrees.namesBelow(path)
   if (names === undefined || watch || type === 'getData') return errors.noPermission
-  const acl = nodeAt(replica, path)?.acl
+  const acl = nodeAt(copy, path)?.acl
   if (acl === undefined) return errors.noNode
   if (!asker.mayRead(acl)) return errors.noPermission
-  const { stat, children } = ancestorAt(replica, path, names)
+  const { stat, children } = ancestorAt(copy, path, names)
   return (writer) => {
     if (type !== 'exists') writer.list(children, (name) => writer.text(name))
-    if (type !== 'getChildren') writeStat(writer, stat, replica.records)
+    if (type !== 'getChildren') writeStat(writer, stat, copy.records)
   }
 }
 
 /** Each read fails by itself. Those that would make the reply too large fail too. */
-function* readAll(reads: readonly NodeRead[], asker: Asker, replica: Replica): Sliced<Answer> {
+function* readAll(reads: readonly NodeRead[], asker: Asker, copy: StateCopy): Sliced<Answer> {
   const tally = { bytes: 0 }
   // All reads see one revision, so there is no pause between them.
   const taken = reads.map((each) =>
-    tally.bytes > maxMultiReadBytes ? errors.system : read(each, asker, replica, tally),
+    tally.bytes > maxMultiReadBytes ? errors.system : read(each, asker, copy, tally),
   )
   yield reads.length * costs.item
   const body = new JuteWriter()
@@ -196,22 +194,22 @@ function* readAll(reads: readonly NodeRead[], asker: Asker, replica: Replica): S
   return (writer) => writer.raw(body.take())
 }
 
-function readAcl(path: string, asker: Asker, replica: Replica): Answer {
-  const masked = maskedStat(replica, asker.subtrees, path)
+function readAcl(path: string, asker: Asker, copy: StateCopy): Answer {
+  const masked = maskedStat(copy, asker.subtrees, path)
   if (masked === undefined && !asker.subtrees.contains(path)) return errors.noPermission
-  const node = nodeAt(replica, path)
+  const node = nodeAt(copy, path)
   if (node === undefined) return errors.noNode
   if (!permits(node.acl, rights.read | rights.admin, asker.identities)) return errors.noPermission
   return (writer) => {
     const acl = shownAcl(node.acl, asker.identities)
     writer.list(acl, (entry) => writer.int(entry.rights).text(entry.scheme).text(entry.id))
-    writeStat(writer, masked ?? node.stat, replica.records)
+    writeStat(writer, masked ?? node.stat, copy.records)
   }
 }
 
-function readable(path: string, asker: Asker, replica: Replica): Node | number {
+function readable(path: string, asker: Asker, copy: StateCopy): Node | number {
   if (!asker.subtrees.contains(path)) return errors.noPermission
-  const node = nodeAt(replica, path)
+  const node = nodeAt(copy, path)
   if (node === undefined) return errors.noNode
   return asker.mayRead(node.acl) ? node : errors.noPermission
 }
@@ -220,22 +218,22 @@ function readable(path: string, asker: Asker, replica: Replica): Node | number {
  * Fires each one-shot watch whose node has changed since the client's zxid, and sets the others.
  * Unlike in ZooKeeper, a node that the client may not read fires nothing, or its zxids would show.
  */
-function* restoreWatches(request: SetWatches, asker: Asker, replica: Replica): Sliced<Answer> {
-  const isNew = (revision: number) => replica.records.zxidOf(revision) > request.zxid
+function* restoreWatches(request: SetWatches, asker: Asker, copy: StateCopy): Sliced<Answer> {
+  const isNew = (revision: number) => copy.records.zxidOf(revision) > request.zxid
   for (const path of request.data) {
-    const node = readable(path, asker, replica)
+    const node = readable(path, asker, copy)
     if (node === errors.noNode) asker.notify('deleted', path)
     else if (typeof node !== 'number' && isNew(node.stat.changed)) asker.notify('changed', path)
     else asker.watch(path, data)
     yield costs.node
   }
   for (const path of request.exists) {
-    if (typeof readable(path, asker, replica) === 'number') asker.watch(path, data)
+    if (typeof readable(path, asker, copy) === 'number') asker.watch(path, data)
     else asker.notify('created', path)
     yield costs.node
   }
   for (const path of request.children) {
-    const node = readable(path, asker, replica)
+    const node = readable(path, asker, copy)
     if (node === errors.noNode) asker.notify('deleted', path)
     else if (typeof node !== 'number' && isNew(node.stat.childrenChanged))
       asker.notify('children-changed', path)

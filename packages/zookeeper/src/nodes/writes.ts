@@ -9,9 +9,9 @@ import {
   type NodeRecords,
   numberedPath,
   permits,
-  type Replica,
   rights,
   rootPath,
+  type StateCopy,
   type StrictStep,
 } from '@quorate/replicated-state'
 import type { Subtrees } from '../access/subtrees.ts'
@@ -37,7 +37,7 @@ export interface Translated {
 
 /** What a gateway's writes may do. */
 interface Scope {
-  readonly replica: Replica
+  readonly copy: StateCopy
   readonly subtrees: Subtrees
 }
 
@@ -76,11 +76,11 @@ export function translate(
 function stepOutside(
   change: Change,
   identities: readonly Identity[],
-  { replica, subtrees }: Scope,
+  { copy, subtrees }: Scope,
 ): StrictStep | number {
   if (change.type !== 'setAcl') return errors.noPermission
   const { path, version } = change
-  const acl = aclOfAncestor(replica, subtrees, path)
+  const acl = aclOfAncestor(copy, subtrees, path)
   if (acl === undefined || !permits(acl, rights.admin, identities)) return errors.noPermission
   const given = storedAcl(change.acl, identities)
   if (given === undefined || !isSameAcl(given, acl)) return errors.noPermission
@@ -159,7 +159,7 @@ export function answerOf(
   { isMulti, changes }: Write,
   { refusal, step, nodes = [] }: LeaseOutcome,
   refused: number,
-  { replica, subtrees }: Scope,
+  { copy, subtrees }: Scope,
 ): Answer {
   if (refusal === undefined) {
     return (writer) => {
@@ -167,9 +167,9 @@ export function answerOf(
         const opcode = isMulti ? opcodeOfResult(change) : opcodeOf(change)
         if (isMulti) writeStep(writer, opcode)
         const { path } = change
-        const masked = change.type === 'setAcl' ? maskedStat(replica, subtrees, path) : undefined
+        const masked = change.type === 'setAcl' ? maskedStat(copy, subtrees, path) : undefined
         const node = masked === undefined ? nodes[i] : { stat: masked }
-        writeResult(writer, { opcode, path, ...node }, replica.records)
+        writeResult(writer, { opcode, path, ...node }, copy.records)
       }
       if (isMulti) writeEndOfSteps(writer)
     }

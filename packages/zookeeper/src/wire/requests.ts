@@ -55,7 +55,7 @@ export interface SetWatches {
   readonly recursive: readonly string[]
 }
 
-/** A request that the local replica answers. */
+/** A request that the local copy answers. */
 export type Query =
   | NodeRead
   | SetWatches

@@ -12,9 +12,9 @@ describe('clients that owe a credential', () => {
   it('open a bounded number of sessions from one address, and then one a second', () => {
     const bench = new Bench({ digests, maxConnections: 1_000 })
     for (let i = 0; i < 5 * maxAttempts; i++) bench.connect()
-    assert.equal(bench.replica.leases.size, maxAttempts)
+    assert.equal(bench.copy.leases.size, maxAttempts)
     bench.pass(1_000)
-    assert.equal(bench.replica.leases.size, maxAttempts + 1)
+    assert.equal(bench.copy.leases.size, maxAttempts + 1)
     assert.equal(authenticate(bench.connect({ ip: '10.0.0.2' }), 'super:admin'), errors.ok)
     assert.equal(
       call(bench.connect({ isTrusted: true }), opcodes.create, create('/a')).error,
@@ -31,15 +31,15 @@ describe('clients that owe a credential', () => {
 
   it('are not slowed by expired sessions, which cause no entry in the log', () => {
     const bench = new Bench({ digests, maxConnections: 1_000 })
-    const { index } = bench.replica.last
-    for (const id of [0x100_0a3b_77f1_0002n, tokenOf(bench.replica.epoch, 1)]) {
+    const { index } = bench.copy.last
+    for (const id of [0x100_0a3b_77f1_0002n, tokenOf(bench.copy.epoch, 1)]) {
       for (let i = 0; i < 5 * maxAttempts; i++) {
         const socket = bench.open()
         socket.send(resume(id))
         assert.deepEqual([socket.closed, socket.receivedBytes], ['finished', 40])
       }
     }
-    assert.equal(bench.replica.last.index, index)
+    assert.equal(bench.copy.last.index, index)
     assert.equal(authenticate(bench.connect(), 'super:admin'), errors.ok)
     assert.deepEqual(bench.refusals, [])
   })
@@ -96,10 +96,9 @@ describe('clients that owe a credential', () => {
   it("use up the attempts if they guess a session's password", () => {
     const bench = new Bench({ digests, maxConnections: 1_000 })
     bench.connect({ isTrusted: true })
-    const [lease] = bench.replica.leases.alive()
+    const [lease] = bench.copy.leases.alive()
     const guesses = Array.from({ length: 5 * maxAttempts }, () => bench.open())
-    for (const socket of guesses)
-      socket.send(resume(tokenOf(bench.replica.epoch, lease?.handle ?? 0)))
+    for (const socket of guesses) socket.send(resume(tokenOf(bench.copy.epoch, lease?.handle ?? 0)))
     assert.deepEqual(bench.refusals, Array(maxAttempts).fill('127.0.0.1 wrong-session-password'))
   })
 

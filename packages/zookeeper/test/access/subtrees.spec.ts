@@ -86,7 +86,7 @@ describe('clients that are confined to a subtree', () => {
 
   for (const [kind, request] of Object.entries(refused)) {
     it(`${kind} answers NoAuth outside, whether or not the key exists`, () => {
-      const { revision } = bench.replica.tree
+      const { revision } = bench.copy.tree
       for (const path of [...outside, '/']) {
         assert.equal(
           call(client, opcodes[kind as Kind], request(path)).error,
@@ -94,7 +94,7 @@ describe('clients that are confined to a subtree', () => {
           path,
         )
       }
-      assert.equal(bench.replica.tree.revision, revision)
+      assert.equal(bench.copy.tree.revision, revision)
       setNativeKeys()
       assert.deepEqual(eventsOf(client), [])
       assert.notEqual(
@@ -112,7 +112,7 @@ describe('clients that are confined to a subtree', () => {
       )
       assert.equal(stepError(call(client, opcodes.multi, steps)), errors.noPermission)
     }
-    assert.deepEqual(bench.replica.tree.children('/apps/zk'), [])
+    assert.deepEqual(bench.copy.tree.children('/apps/zk'), [])
     for (const opcode of [opcodes.getData, opcodes.getChildren]) {
       const reply = call(client, opcodes.multiRead, multi([opcode, read('/locks/a')]))
       assert.equal(stepError(reply), errors.noPermission)
@@ -132,7 +132,7 @@ describe('clients that are confined to a subtree', () => {
   })
 
   it('no spelling of a path leads out', () => {
-    const { revision } = bench.replica.tree
+    const { revision } = bench.copy.tree
     for (const path of ['/apps/zk/../native', '/apps/zk/..', '/apps/zk//', '/apps/zk/\0', '']) {
       for (const kind of ['create', 'delete', 'setData', 'getData'] as const) {
         assert.notEqual(
@@ -143,7 +143,7 @@ describe('clients that are confined to a subtree', () => {
       }
     }
     assert.equal(call(client, opcodes.create, create('/apps/zk', '', 2)).error, errors.noPermission)
-    assert.equal(bench.replica.tree.revision, revision)
+    assert.equal(bench.copy.tree.revision, revision)
     assert.equal(call(client, opcodes.create, create('/apps/zk/', '', 2)).error, errors.ok)
   })
 
@@ -189,7 +189,7 @@ describe('clients that are confined to a subtree', () => {
     const own: Entry = [31, 'auth', '']
     assert.equal(call(owner, opcodes.create, createWith('/deep', own)).error, errors.ok)
     bench.operate({ type: 'set', path: '/deep/other', value: Uint8Array.of(1) })
-    const { revision } = bench.replica.tree
+    const { revision } = bench.copy.tree
     const setAcl = (socket: Socket, path: string, [rights, scheme, id]: Entry, version = 0) =>
       call(socket, opcodes.setAcl, (out) =>
         out.text(path).int(1).int(rights).text(scheme).text(id).int(version),
@@ -207,7 +207,7 @@ describe('clients that are confined to a subtree', () => {
       call(stranger, opcodes.getAcl, pathOnly('/deep')),
     ]
     for (const reply of refusals) assert.equal(reply.error, errors.noPermission)
-    assert.equal(bench.replica.tree.revision, revision)
+    assert.equal(bench.copy.tree.revision, revision)
   })
 
   it('clients create the missing parents of a subtree, and read the configuration as Curator does', () => {

@@ -1,6 +1,6 @@
-/** A gateway on a single replica that commits every operation when the test lets it. */
+/** A gateway on a single copy that commits every operation when the test lets it. */
 import { createHash } from 'node:crypto'
-import { defaultLimits, type Operation, Replica } from '@quorate/replicated-state'
+import { defaultLimits, type Operation, StateCopy } from '@quorate/replicated-state'
 import type { GatewayInput, GatewayOptions, Origin, PeerCommand } from '../../src/contract.ts'
 import { Gateway } from '../../src/gateway.ts'
 import { FrameSplitter, JuteReader, JuteWriter, opcodes } from '../../src/index.ts'
@@ -66,9 +66,9 @@ export class Socket {
 
 export class Bench {
   storeBytes = defaultLimits.storeBytes
-  /** A change reaches the replica with `configure`. */
+  /** A change reaches the copy with `configure`. */
   readonly limits = { ...defaultLimits }
-  readonly replica = new Replica(undefined, () => ({
+  readonly copy = new StateCopy(undefined, () => ({
     ...this.limits,
     storeBytes: this.storeBytes,
     hasReserve: true,
@@ -98,10 +98,10 @@ export class Bench {
 
   constructor(settings: Partial<GatewayOptions> = {}) {
     const session = { peer: 'a', boot: { counter: 1, nonce: 'n' }, number: 1 }
-    this.replica.apply({ type: 'open-session', term: 1, session })
+    this.copy.apply({ type: 'open-session', term: 1, session })
     const leading = { lagOf: (peer: string) => this.followers.get(peer) }
     const cluster = {
-      state: { replica: this.replica, committedVoters: ['a', 'b', 'c'], leading },
+      state: { replica: this.copy, committedVoters: ['a', 'b', 'c'], leading },
       membership: {
         get: (peer: string) => ({ status: this.followers.has(peer) ? 'alive' : 'dead' }),
       },
@@ -214,10 +214,10 @@ export class Bench {
     }
   }
 
-  /** Applies `storeBytes` to the replica. */
+  /** Applies `storeBytes` to the copy. */
   configure(): void {
     const configuration = { foundingId: 'f', voters: ['a'], seats: 1, settings: new Uint8Array() }
-    this.replica.apply({ type: 'configuration', term: 1, configuration })
+    this.copy.apply({ type: 'configuration', term: 1, configuration })
   }
 
   #perform(command: PeerCommand): GatewayInput[] {
@@ -233,10 +233,10 @@ export class Bench {
       this.isOverloaded = false
       return [{ type: 'result', id, result: { ok: false, notApplied: true, reason: 'overloaded' } }]
     }
-    const session = this.replica.sessions.get(1)
+    const session = this.copy.sessions.get(1)
     const acknowledged = session?.applied ?? 0
     const sequence = acknowledged + 1
-    const batch = this.replica.apply({
+    const batch = this.copy.apply({
       type: 'operation',
       term: 1,
       session: 1,
@@ -249,7 +249,7 @@ export class Bench {
     const applied = batch === undefined ? [] : [{ type: 'applied', batch } as const]
     return [
       ...applied,
-      ...this.replica.takeLeaseEvents(),
+      ...this.copy.takeLeaseEvents(),
       { type: 'result', id, result: { ...outcome, keys: [] } },
     ]
   }

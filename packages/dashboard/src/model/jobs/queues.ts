@@ -1,6 +1,7 @@
 /** The views of queues, and of one queue's workers and items. */
 
 import {
+  type CopyView,
   firstActive,
   firstDelayed,
   itemsOf,
@@ -9,7 +10,6 @@ import {
   queueFacts,
   queueSchedules,
   type Reading,
-  type ReplicaView,
   waitingGroups,
 } from '@quorate/inspect'
 import { queueNames } from '@quorate/recipes'
@@ -36,7 +36,7 @@ export function listQueues(reading: Reading, filter: string): Promise<Listing<Qu
   return listRows(reading, { names: queueNames(peer), filter }, (name) => queueRow(peer, name))
 }
 
-export function queueRow(peer: ReplicaView, name: string): QueueRow {
+export function queueRow(peer: CopyView, name: string): QueueRow {
   const facts = queueFacts(peer, name)
   const { waiting, delayed, active, failed, isPaused, lacksWorker, schedules } = facts
   const counts = { waiting, delayed, active, failed, schedules, workers: facts.workers.length }

@@ -1,10 +1,10 @@
 /** The views of schedules, and of one schedule's history. */
 
 import {
+  type CopyView,
   isTimed,
   noteOf,
   type Reading,
-  type ReplicaView,
   type ScheduleFacts,
   scheduleFacts,
 } from '@quorate/inspect'
@@ -34,7 +34,7 @@ export function scheduleDetails({ peer }: Reading, name: string): ScheduleRow {
   return scheduleRow(peer, name)
 }
 
-export function scheduleRow(peer: ReplicaView, name: string): ScheduleRow {
+export function scheduleRow(peer: CopyView, name: string): ScheduleRow {
   const facts = scheduleFacts(peer, name)
   const { schedule, next, running, retry, peers, lastRun, lastSuccess, history } = facts
   return {

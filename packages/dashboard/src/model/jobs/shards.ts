@@ -1,6 +1,6 @@
 /** The view of the sets of shards, with their owners. */
 
-import { type Reading, type ReplicaView, ranges, shardFacts } from '@quorate/inspect'
+import { type CopyView, type Reading, ranges, shardFacts } from '@quorate/inspect'
 import { shardNames } from '@quorate/recipes'
 import type { Listing, ShardSet } from '../../protocol.ts'
 import { cut } from '../cut.ts'
@@ -14,7 +14,7 @@ export function listShards(reading: Reading, filter: string): Promise<Listing<Sh
   return listRows(reading, { names: shardNames(peer), filter }, (name) => shardSet(peer, name))
 }
 
-export function shardSet(peer: ReplicaView, name: string): ShardSet {
+export function shardSet(peer: CopyView, name: string): ShardSet {
   const { count, unowned, members, stranded } = shardFacts(peer, name)
   const owners = members.slice(0, maxOwners).map((member) => ({
     peer: member.name,

@@ -5,11 +5,11 @@
 
 import { limitsOf } from '@quorate/cluster'
 import { assert, type Clock, type Instant } from '@quorate/kernel'
-import { keysPerTurn, type Replica, SnapshotReader } from '@quorate/replicated-state'
+import { keysPerTurn, SnapshotReader, type StateCopy } from '@quorate/replicated-state'
 import type { SnapshotPart, Update } from '../messages.ts'
 
 export interface EntryApplierOptions {
-  readonly install: (replica: Replica) => void
+  readonly install: (copy: StateCopy) => void
   readonly update: (update: Update) => void
   /** Acknowledges the bytes processed since the last call. */
   readonly taken: (size: number) => void
@@ -103,9 +103,9 @@ export class EntryApplier {
     if (!reader.isDone) return this.#readOn(reader)
     this.#isReading = false
     this.#run(() => {
-      const replica = reader.result
-      assert(replica !== undefined, 'the snapshot from the worker thread is readable')
-      this.#options.install(replica)
+      const copy = reader.result
+      assert(copy !== undefined, 'the snapshot from the worker thread is readable')
+      this.#options.install(copy)
     })
   }
 

@@ -1,5 +1,5 @@
 /**
- * The main thread's copy of what the peer in the worker thread knows. It keeps its own replica,
+ * The main thread's copy of what the peer in the worker thread knows. It keeps its own `StateCopy`,
  * which applies the same entries with the same code. Local reads and watches are therefore
  * synchronous, and match those of a peer without a worker.
  */
@@ -14,7 +14,7 @@ import {
   epochInForce,
   type LeaseEvent,
   maxLimits,
-  Replica,
+  StateCopy,
   WatchHub,
 } from '@quorate/replicated-state'
 import type { ClusterView, PlainView } from '../../contract/view.ts'
@@ -23,7 +23,7 @@ import type { ChangedMembers, Update } from '../messages.ts'
 export class Mirror {
   /** It has the fields of `PlainView` from the first view on, before the application gets the peer. */
   readonly cluster: ClusterView
-  #replica = new Replica(undefined, limitsOf)
+  #copy = new StateCopy(undefined, limitsOf)
   #configuration: Configuration | undefined
   #commitIndex = 0
   #members = new Map<PeerId, Member>()
@@ -61,21 +61,21 @@ export class Mirror {
     Object.assign(this.cluster.state, this.#state())
     if ((configuration ?? entries) !== undefined) this.#nameCluster(this.#configuration)
     for (const batch of batches) this.cluster.watches.applied(batch)
-    return this.#replica.takeLeaseEvents()
+    return this.#copy.takeLeaseEvents()
   }
 
   /**
    * Replaces the state with a snapshot. The changes that led to it are unknown, so it returns the
    * net change of each lease.
    */
-  install(replica: Replica): readonly LeaseEvent[] {
-    const before = [...this.#replica.leases.alive()]
-    this.#replica = replica
+  install(copy: StateCopy): readonly LeaseEvent[] {
+    const before = [...this.#copy.leases.alive()]
+    this.#copy = copy
     Object.assign(this.cluster.state, this.#state())
-    this.#nameCluster(replica.configuration?.configuration)
-    this.cluster.watches.installed(replica.tree.revision)
+    this.#nameCluster(copy.configuration?.configuration)
+    this.cluster.watches.installed(copy.tree.revision)
     return before.flatMap((lease) => {
-      const attachment = replica.leases.get(lease.handle)?.attachment ?? 0
+      const attachment = copy.leases.get(lease.handle)?.attachment ?? 0
       return attachment === lease.attachment
         ? []
         : { type: 'lease', lease: lease.handle, attachment }
@@ -85,7 +85,7 @@ export class Mirror {
   /** Sets the cluster id and epoch that every cursor carries. */
   #nameCluster(configuration: Configuration | undefined): void {
     if (configuration === undefined) return
-    const epoch = epochInForce(configuration, this.#replica.configuration)
+    const epoch = epochInForce(configuration, this.#copy.configuration)
     this.cluster.watches.joined(configuration.foundingId, epoch)
   }
 
@@ -102,16 +102,16 @@ export class Mirror {
       const decoded = decodeEntry(bytes.subarray(at, at + length))
       if (decoded === undefined) throw new Error('cannot decode a log entry from the worker thread')
       at += length
-      const batch = this.#replica.apply(decoded.entry)
+      const batch = this.#copy.apply(decoded.entry)
       if (batch !== undefined) batches.push(batch)
     }
-    // Discard the session updates, which this replica has no use for.
-    this.#replica.takeNews()
+    // Discard the session updates, which this peer's copy has no use for.
+    this.#copy.takeNews()
     return batches
   }
 
   #state(): ClusterView['state'] {
-    const replica = this.#replica
+    const replica = this.#copy
     return {
       configuration: this.#configuration,
       commitIndex: this.#commitIndex,

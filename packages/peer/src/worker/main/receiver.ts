@@ -48,8 +48,8 @@ export class Receiver {
   constructor(options: ReceiverOptions) {
     this.#options = options
     this.#applier = new EntryApplier({
-      install: (replica) => {
-        for (const event of this.#mirror.install(replica)) this.deliver(event)
+      install: (copy) => {
+        for (const event of this.#mirror.install(copy)) this.deliver(event)
       },
       update: (update) => this.#onUpdate(update),
       taken: options.taken,

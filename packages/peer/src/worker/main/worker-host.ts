@@ -50,10 +50,10 @@ import type {
   WorkerSettings,
 } from '../messages.ts'
 import { withOwnBytes } from '../own-bytes.ts'
-import { SharedLeases } from '../shared-leases.ts'
+import { SharedDeadlines } from '../shared-deadlines.ts'
 import { ThreadCalls } from '../thread-calls.ts'
 import { beforeExit } from './before-exit.ts'
-import { LeaseTimer } from './lease-timer.ts'
+import { DeadlineTimer } from './deadline-timer.ts'
 import { OperationLimit } from './operation-limit.ts'
 import { addOwnThread } from './own-threads.ts'
 import { Receiver, type ReceiverOptions } from './receiver.ts'
@@ -102,14 +102,14 @@ class WorkerHost implements PeerHost {
   /** Rejects if the ports could not be opened. Nothing is left open in that case. */
   readonly opening = Promise.withResolvers<void>()
   readonly #worker: Worker
-  readonly #holding = new SharedLeases()
+  readonly #holding = new SharedDeadlines()
   readonly #halt = new ExitHalt()
   readonly #checkRotation: (secret: Secrets) => void
   readonly #receiver: Receiver
   readonly #warn: ReceiverOptions['warn']
   readonly #operationLimit = new OperationLimit()
   /** The timers for the lease and the session. */
-  readonly #leaseTimers: readonly LeaseTimer[]
+  readonly #deadlineTimers: readonly DeadlineTimer[]
   readonly #exited = Promise.withResolvers<void>()
   readonly #calls = new ThreadCalls<WorkerFunctions>((message) => this.#post(message))
   readonly #functions: MainFunctions
@@ -149,7 +149,7 @@ class WorkerHost implements PeerHost {
       viewed: this.opening.resolve,
       clock: this.clock,
     })
-    this.#leaseTimers = this.#createLeaseTimers()
+    this.#deadlineTimers = this.#createDeadlineTimers()
     const { memory } = this.#holding
     const { resolve, ...discovery } = options.discovery
     this.#functions = { resolve: (_, signal) => callResolve(resolve as ResolveFunction, signal) }
@@ -257,7 +257,7 @@ class WorkerHost implements PeerHost {
 
   stop(): void {
     this.#isStopped = true
-    for (const timer of this.#leaseTimers) timer.stop()
+    for (const timer of this.#deadlineTimers) timer.stop()
     this.#endLeaving?.()
     this.#receiver.stop()
     for (const number of this.#echoes.keys()) this.#echoes.resolve(number)
@@ -317,7 +317,7 @@ class WorkerHost implements PeerHost {
     this.#endLeaving = this.clock.setTimer(at, () => this.#terminate())
   }
 
-  #createLeaseTimers(): readonly LeaseTimer[] {
+  #createDeadlineTimers(): readonly DeadlineTimer[] {
     const receiver = this.#receiver
     const ofLease = {
       clock: this.clock,
@@ -329,7 +329,7 @@ class WorkerHost implements PeerHost {
       until: () => this.sessionUntil(receiver.reported.session?.id.number ?? 0),
       passed: () => receiver.endSession(),
     }
-    return [new LeaseTimer(ofLease), new LeaseTimer(ofSession)]
+    return [new DeadlineTimer(ofLease), new DeadlineTimer(ofSession)]
   }
 
   /** Node reports −1 as soon as the thread starts to exit, before any of its handles close. */
@@ -378,7 +378,7 @@ class WorkerHost implements PeerHost {
       case 'update':
         this.#receiver.receive(message)
         // Until the peer exists, nothing is held and the view may be incomplete.
-        if (this.#notify !== undefined) for (const timer of this.#leaseTimers) timer.watch()
+        if (this.#notify !== undefined) for (const timer of this.#deadlineTimers) timer.watch()
         return
       case 'fatal':
         return this.#onFatal(deserializeError(message.error))

@@ -84,7 +84,7 @@ export class Order implements Observer {
     for (const read of this.#history.reads) {
       const { calledAt, returnedAt, path } = read
       if (returnedAt === undefined) continue
-      // Place the read after the last entry that the replica had applied, and before the next one.
+      // Place the read after the last entry that the copy had applied, and before the next one.
       const place = read.appliedIndex + 0.5
       add(path, { calledAt, returnedAt, action: ofRead(read), place })
     }

@@ -77,7 +77,7 @@ function knowsRun(run: ProcessRun, victim: ProcessRun): boolean {
   return member !== undefined && decodeTags(member.tags).boot === victim.process.boot.counter
 }
 
-/** Whether the replica of `run` has a session of this run of the victim; its handle if so. */
+/** Whether the copy of `run` has a session of this run of the victim; its handle if so. */
 function sessionOf(run: ProcessRun, victim: ProcessRun): number | undefined {
   const session = run.host.cluster.state.sessions.of(victim.id)
   return session?.id.boot.nonce === victim.process.boot.nonce ? session.handle : undefined

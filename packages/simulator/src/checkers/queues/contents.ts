@@ -1,4 +1,4 @@
-/** Compares a replica's queue with the model's. */
+/** Compares a copy's queue with the model's. */
 import type { Item, Schedule, StoredQueue } from '@quorate/replicated-state'
 import { textOf } from '../../workload/history.ts'
 import type { ModelQueue } from './model/queue.ts'
@@ -42,7 +42,7 @@ function differenceOf(what: string, actual: string[], expected: string[]): strin
   if (actual.sort().join() === expected.sort().join()) return undefined
   const only = (some: string[], others: string[]) =>
     some.filter((one, i) => !others.includes(one) || some[i - 1] === one).join('; ') || 'nothing'
-  return `${what}: the replica has ${only(actual, expected)} where the log has ${only(expected, actual)}`
+  return `${what}: the copy has ${only(actual, expected)} where the log has ${only(expected, actual)}`
 }
 
 function describe(record: Item | Schedule | NonNullable<Item['successor']>): string {

@@ -1,13 +1,13 @@
 /**
- * Q1 to Q5. A peer may apply many entries in one step, so a replica of the checker's own applies the
+ * Q1 to Q5. A peer may apply many entries in one step, so a copy of the checker's own applies the
  * committed entries one by one. Q2 to Q5 judge what it does without the model; Q1 and L3 compare it
  * with the model. The peers must report its outcomes (S3), and end with the model's queues.
  *
  * Only the first fault is reported, under its most specific invariant. After it, the model and the
- * replicas differ for good.
+ * copies differ for good.
  */
 import { type ClusterNotice, limitsOf } from '@quorate/cluster'
-import { type Entry, type QueueOutcome, Replica } from '@quorate/replicated-state'
+import { type Entry, type QueueOutcome, StateCopy } from '@quorate/replicated-state'
 import type { Observer } from '../../observe/observer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
@@ -29,8 +29,8 @@ interface Notes {
 export class QueueChecks implements Observer {
   readonly #simulation: Simulation
   readonly #oracle: Oracle
-  readonly #replica = new Replica(undefined, limitsOf)
-  /** The replica applies nothing before the first action, so a run without queues costs no more. */
+  readonly #copy = new StateCopy(undefined, limitsOf)
+  /** The copy applies nothing before the first action, so a run without queues costs no more. */
   readonly #unapplied: Entry[] = []
   readonly #notes = new Map<string, Notes>()
   /** Each outcome with its revision, as text. */
@@ -47,17 +47,17 @@ export class QueueChecks implements Observer {
   onCommitted(entry: Entry, index: number): void {
     const { queues, latest } = this.#oracle
     if (queues.byPath.size === 0) return void this.#unapplied.push(entry)
-    for (const earlier of this.#unapplied.splice(0)) this.#replica.apply(earlier)
-    const hasChangedKeys = (this.#replica.apply(entry)?.changes.length ?? 0) > 0
+    for (const earlier of this.#unapplied.splice(0)) this.#copy.apply(earlier)
+    const hasChangedKeys = (this.#copy.apply(entry)?.changes.length ?? 0) > 0
     const fate = latest?.index === index ? latest : undefined
     const operation = fate?.operation.type === 'queue' ? fate.operation : undefined
     if (entry.type === 'operation' && operation === undefined) return
     const session = fate?.session.handle
     const outcome = session === undefined ? undefined : this.#outcomeOf(session)
-    const ofEntry = { session, index, hasChangedKeys, logTime: this.#replica.time }
+    const ofEntry = { session, index, hasChangedKeys, logTime: this.#copy.time }
     for (const [path, model] of queues.byPath) {
       if (operation !== undefined && operation.path !== path) continue
-      const items = itemsOf(this.#replica.queues.get(path))
+      const items = itemsOf(this.#copy.queues.get(path))
       const claimed = items.filter(({ number }) => outcome?.claimed.includes(number))
       this.#check(path, model, { ...ofEntry, action: operation?.action, outcome, items, claimed })
     }
@@ -92,7 +92,7 @@ export class QueueChecks implements Observer {
   }
 
   #outcomeOf(session: number): QueueOutcome | undefined {
-    const outcome = [...(this.#replica.sessions.get(session)?.outcomes ?? [])].at(-1)
+    const outcome = [...(this.#copy.sessions.get(session)?.outcomes ?? [])].at(-1)
     if (outcome?.ok !== true || outcome.queue === undefined) return undefined
     const { codes, claimed, dropped } = outcome.queue
     this.#outcomes.add(`${describe(outcome.queue)} at revision ${outcome.revision}`)
@@ -117,7 +117,7 @@ export class QueueChecks implements Observer {
     this.#report('Q4', notes.groups.problem(transition), where)
     this.#report('Q5', halfCommitOf(transition), where)
     this.#report('Q1', lossOf(items, model), where)
-    this.#report('L3', deviationOf(this.#replica.queues.get(path), model), where)
+    this.#report('L3', deviationOf(this.#copy.queues.get(path), model), where)
   }
 
   #report(invariant: Invariant, problem: string | undefined, where?: string): void {

@@ -1,5 +1,5 @@
 /** Devices on a LAN that start from an old image of their disk, and those that only seem to. Guards `OldImage`. */
-import { LeaderLeases } from '../../checkers/raft/leases.ts'
+import { LeaderLeases } from '../../checkers/raft/leader-leases.ts'
 import type { DiskImage, SimulatedPeer } from '../../peer.ts'
 import { isLeading } from '../../process-run.ts'
 import {

@@ -45,8 +45,8 @@ export const cutFromTheLeader: Scenario = {
 export const joinsWithoutTheLeader: Scenario = {
   name: 'a peer joins without reaching the leader',
   run: (begin) => {
-    for (const hasGossip of [true, false]) {
-      const script = begin({ hasGossip })
+    for (const hasPubsub of [true, false]) {
+      const script = begin({ hasPubsub })
       const { leader } = script.bootstrap()
       const joining = script.add({ hasBootstrap: false })
       script.cutBothWays(leader, joining)

@@ -7,7 +7,7 @@ import type { Script } from '../script.ts'
  * No published message arrives (V1, S3), so learners get the missing entries over their link within
  * two heartbeats. Guards the leader's progress query to learners (learner-feed.ts).
  */
-export const withoutGossip: Scenario = {
+export const withoutPubsub: Scenario = {
   name: 'learners without pubsub',
   run: (begin) => {
     const script = begin()
@@ -15,7 +15,7 @@ export const withoutGossip: Scenario = {
     const learner = script.start({ hasBootstrap: false })
     script.settle()
     switchToPubsub(script, leader, 1)
-    const gossip = script.hold({ isGossip: true, when: 'append' })
+    const gossip = script.hold({ isPubsub: true, when: 'append' })
     const taken = script.marks('gossip-taken')
     const { state } = script.of(learner)
     for (let i = 0; i < 10; i++) {
@@ -50,7 +50,7 @@ export const staleGossip: Scenario = {
     script.settle()
     switchToPubsub(script, leader, 2)
     const late = [knowing, unknowing].map((to) =>
-      script.hold({ from: leader, to, isGossip: true, when: 'append' }),
+      script.hold({ from: leader, to, isPubsub: true, when: 'append' }),
     )
     script.done(script.set(leader, '/a/1'))
     script.until('the batch is published', () => late.every(({ count }) => count > 0), 500)

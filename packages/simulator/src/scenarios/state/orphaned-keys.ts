@@ -3,7 +3,7 @@ import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
 
-/** Whether the key exists in the replica of this peer. */
+/** Whether the key exists in the copy of this peer. */
 export function has(script: Script, peer: SimulatedPeer, path: string): boolean {
   return script.of(peer).state.tree.get(path) !== undefined
 }
@@ -11,7 +11,7 @@ export function has(script: Script, peer: SimulatedPeer, path: string): boolean 
 /**
  * A holder loses power and restarts from the same disk within half a second, before any peer
  * notices (S1, S2). Its new session ends the old one and deletes the old keys. Guards that
- * `open-session` ends the earlier session (replicated-state/src/kv/replica.ts).
+ * `open-session` ends the earlier session (replicated-state/src/kv/state-copy.ts).
  */
 export const holderRestarted: Scenario = {
   name: 'a holder restarted within half a second does not inherit its keys',

@@ -1,4 +1,4 @@
-/** State besides the keys that a replica receives in a snapshot (S1, L3). */
+/** State besides the keys that a copy receives in a snapshot (S1, L3). */
 import type { SimulatedPeer } from '../../peer.ts'
 import type { Scenario } from '../scenario.ts'
 import { has } from './orphaned-keys.ts'

@@ -1,7 +1,7 @@
 /** Most voters of an automatic cluster on one host end (cluster/src/autopilot/dead-majority.ts). */
 import { addressAt } from '../../auto/orchestrator.ts'
 import { drawAutoPlan } from '../../auto/plan.ts'
-import { LeaderLeases } from '../../checkers/raft/leases.ts'
+import { LeaderLeases } from '../../checkers/raft/leader-leases.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import { SimulatedList } from '../../world/replica-list.ts'
 import { World } from '../../world/world.ts'

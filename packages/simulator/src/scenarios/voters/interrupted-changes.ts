@@ -37,7 +37,7 @@ export const removalInterrupted: Scenario = {
 export const promotionInterrupted: Scenario = {
   name: 'a new leader dies while it reaches only a learner that the former leader promoted',
   run: (begin) => {
-    const script = begin({ expect: 3, voters: 3, store: 'memory', hasGossip: false })
+    const script = begin({ expect: 3, voters: 3, store: 'memory', hasPubsub: false })
     const { leader, others } = script.bootstrap()
     script.startTwoLearners()
     const promotion = script.hold({ from: leader, when: carriesVoters(4) })

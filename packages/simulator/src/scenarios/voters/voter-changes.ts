@@ -88,7 +88,7 @@ export const growthForgotten: Scenario = {
 export const growthWithWriteUnderWay: Scenario = {
   name: 'a sole voter loses a write that the learners it is promoting have stored',
   run: (begin) => {
-    const script = begin({ expect: 1, voters: 5, hasGossip: false })
+    const script = begin({ expect: 1, voters: 5, hasPubsub: false })
     const { first } = followed(script)
     script.until('both follow', () => script.of(first).state.sessions.size === 3, 5_000)
     script.slowDisk(first, 1e6)

@@ -46,7 +46,7 @@ import { replacementMutations } from './replacements.ts'
 import { stateMutations } from './state.ts'
 import { zookeeperMutations } from './zookeeper.ts'
 
-const apply = 'replicated-state/src/kv/replica.ts'
+const apply = 'replicated-state/src/kv/state-copy.ts'
 const client = 'replicated-state/src/client/client.ts'
 const edit = 'replicated-state/src/kv/edit.ts'
 const host = 'cluster/src/host.ts'

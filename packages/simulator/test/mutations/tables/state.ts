@@ -17,7 +17,7 @@ export const stateMutations: readonly Mutation[] = [
     name: 'a write that a full store rejects is kept',
     edits: [
       {
-        file: 'replicated-state/src/kv/replica.ts',
+        file: 'replicated-state/src/kv/state-copy.ts',
         find: '      yield* edit.undo()\n      session.outcomes.push({ ok: false, error: overflow',
         replace: '      session.outcomes.push({ ok: false, error: overflow',
       },
@@ -127,7 +127,7 @@ export const stateMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'replicated-state/src/snapshot/snapshot.ts',
-        find: '  replica.tree.sequence = sequence\n',
+        find: '  copy.tree.sequence = sequence\n',
         replace: '',
       },
     ],

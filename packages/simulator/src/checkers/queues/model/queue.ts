@@ -20,7 +20,7 @@ export class ModelQueue {
   readonly schedules = new Map<string, Schedule>()
   /** The slots of each listed consumer. */
   readonly consumers = new Map<string, number>()
-  /** Endings name items by number, so the model must draw numbers exactly as the replicas do. */
+  /** Endings name items by number, so the model must draw numbers exactly as the copies do. */
   readonly draw: () => number
   readonly #path: string
 

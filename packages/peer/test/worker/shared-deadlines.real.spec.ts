@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { Worker } from 'node:worker_threads'
 import type { Holding } from '@quorate/cluster'
-import { nothingHeld, SharedLeases } from '../../src/worker/shared-leases.ts'
+import { nothingHeld, SharedDeadlines } from '../../src/worker/shared-deadlines.ts'
 
 const holding: Holding = {
   term: 7,
@@ -15,8 +15,8 @@ describe('the shared lease state', function () {
   this.timeout(60_000)
 
   it('shows the other thread the latest write, and holds nothing before the first', () => {
-    const reader = new SharedLeases()
-    const writer = new SharedLeases(reader.memory)
+    const reader = new SharedDeadlines()
+    const writer = new SharedDeadlines(reader.memory)
     assert.deepEqual(reader.read(), nothingHeld)
     writer.write(holding)
     assert.deepEqual(reader.read(), holding)
@@ -26,8 +26,8 @@ describe('the shared lease state', function () {
   })
 
   it('holds nothing once closed, whatever is written', () => {
-    const reader = new SharedLeases()
-    const writer = new SharedLeases(reader.memory)
+    const reader = new SharedDeadlines()
+    const writer = new SharedDeadlines(reader.memory)
     writer.write(holding)
     writer.close()
     writer.write(holding)
@@ -35,7 +35,7 @@ describe('the shared lease state', function () {
   })
 
   it('never shows a mix of two writes', async () => {
-    const reader = new SharedLeases()
+    const reader = new SharedDeadlines()
     const program = new URL('./support/writing-thread.ts', import.meta.url)
     const worker = new Worker(program, { workerData: reader.memory, execArgv: [] })
     try {

@@ -44,7 +44,7 @@ export interface SessionEvent {
   readonly session: Session
 }
 
-export class Replica {
+export class StateCopy {
   readonly tree = new Tree()
   readonly sessions = new Sessions()
   readonly leases = new Leases()

@@ -20,7 +20,7 @@ export const nothingHeld: Holding = {
 
 const numbersPerSlot = 6
 
-export class SharedLeases {
+export class SharedDeadlines {
   readonly memory: SharedArrayBuffer
   /** The write count, whose lowest bit selects the current slot, followed by the two slots. */
   readonly #cells: BigInt64Array

@@ -5,7 +5,7 @@
  */
 import type { Clock, Instant } from '@quorate/kernel'
 
-export interface LeaseTimerOptions {
+export interface DeadlineTimerOptions {
   readonly clock: Pick<Clock, 'now' | 'setTimer'>
   /** Returns the deadline, or undefined if nothing is held. The deadline moves without notice. */
   readonly until: () => Instant | undefined
@@ -13,12 +13,12 @@ export interface LeaseTimerOptions {
   readonly passed: () => void
 }
 
-export class LeaseTimer {
-  readonly #options: LeaseTimerOptions
+export class DeadlineTimer {
+  readonly #options: DeadlineTimerOptions
   #cancel: (() => void) | undefined
   #isStopped = false
 
-  constructor(options: LeaseTimerOptions) {
+  constructor(options: DeadlineTimerOptions) {
     this.#options = options
   }
 

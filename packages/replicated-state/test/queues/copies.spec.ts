@@ -111,29 +111,29 @@ function finish(task, isDone) {
 
 const hashAt = (hash, index) => finish(hash, () => !hash.hasWork).at(index)
 
-describe('the queues of two replicas', function () {
+describe('the queues of two copies', function () {
   this.timeout(60_000)
 
   it('are equal if one was rebuilt from a snapshot at any point, and stay equal', () => {
     const check = (numbers, storeBytes) => {
       const pick = (...choices) => choices[numbers.next().value % choices.length]
       const bench = new Bench({ storeBytes })
-      const { replica } = bench
-      const hash = new KeysHash(replica)
+      const { copy } = bench
+      const hash = new KeysHash(copy)
       for (let round = 0; round < 15; round++) {
-        const bytes = encodeSnapshot(replica)
-        const writer = new SnapshotWriter(replica, { keysPerTurn: 2, partBytes: 100 })
+        const bytes = encodeSnapshot(copy)
+        const writer = new SnapshotWriter(copy, { keysPerTurn: 2, partBytes: 100 })
         const other = decodeSnapshot(bytes, bench.limitsOf) ?? assert.fail('cannot read')
-        assert.deepEqual(indexesOf(other), indexesOf(replica))
-        // Unlike the first, this replica gets the entries as the leader does, without the wire.
+        assert.deepEqual(indexesOf(other), indexesOf(copy))
+        // Unlike the first, this copy gets the entries as the leader does, without the wire.
         bench.onEntry = (entry) => void other.apply(entry)
         for (let i = 0; i < 6; i++) step(bench, pick)
-        assert.deepEqual(encodeSnapshot(other), encodeSnapshot(replica))
+        assert.deepEqual(encodeSnapshot(other), encodeSnapshot(copy))
         assert.deepEqual(
           Buffer.concat(finish(writer, () => writer.isDone).parts),
           Buffer.from(bytes),
         )
-        const { index } = replica.last
+        const { index } = copy.last
         assert.equal(hashAt(new KeysHash(other), index), hashAt(hash, index) ?? 'none')
       }
     }
@@ -145,29 +145,29 @@ describe('the queues of two replicas', function () {
     const [first, second] = [1, 2].map((byte) => {
       const bench = new Bench()
       bench.put(putOf('x', { value: Uint8Array.of(byte) }))
-      return hashAt(new KeysHash(bench.replica), bench.replica.last.index)
+      return hashAt(new KeysHash(bench.copy), bench.copy.last.index)
     })
     assert.notEqual(first, second)
   })
 
   it('are read from the snapshot of the first release that has them', () => {
     const stored = readFileSync(new URL('fixtures/format-11.snapshot', import.meta.url))
-    const replica = decodeSnapshot(stored) ?? assert.fail('cannot read')
-    const { ids, groups, schedules } = replica.queues.get(path) ?? assert.fail('no queue')
+    const copy = decodeSnapshot(stored) ?? assert.fail('cannot read')
+    const { ids, groups, schedules } = copy.queues.get(path) ?? assert.fail('no queue')
     const states = [...ids.values()].map(({ id, state, error }) => [id, state, error].join())
     assert.deepEqual(states, ['x,active,', 'y,delayed,down', 'z,waiting,'])
     assert.deepEqual([ids.get('x')?.successor?.priority, schedules.get('s')?.next], [7, 100])
     assert.deepEqual([groups.get('h')?.starts, groups.get('h')?.rate?.perMs], [[5], 1_000])
-    assert.deepEqual(Buffer.from(encodeSnapshot(replica)), stored)
+    assert.deepEqual(Buffer.from(encodeSnapshot(copy)), stored)
   })
 
   it('are counted in the usage, and copied in a part of the state', () => {
     const bench = new Bench()
     bench.put(putOf('x'), putOf('y'))
-    const { tree, queues } = bench.replica
+    const { tree, queues } = bench.copy
     assert.deepEqual(atOnce(largestFolders(tree, queues)), [{ path, keys: 2, share: 1 }])
     const part = { keys: tree.list(), queues: queues.list() }
-    const writer = new SnapshotWriter(bench.replica, { keysPerTurn: 1, partBytes: 1 }, part)
+    const writer = new SnapshotWriter(bench.copy, { keysPerTurn: 1, partBytes: 1 }, part)
     const copy = decodeSnapshot(finish(writer, () => writer.isDone).parts)
     assert.equal(copy?.queues.get(path)?.waiting, 2)
   })
@@ -176,7 +176,7 @@ describe('the queues of two replicas', function () {
     const bench = new Bench()
     bench.put(putOf('x', { group: 'g' }), putOf('y'))
     bench.claim(1, { rate: { count: 1, perMs: 5 } })
-    const bytes = encodeSnapshot(bench.replica)
+    const bytes = encodeSnapshot(bench.copy)
     let refused = 0
     for (let at = 0; at < bytes.length; at++) {
       const other = decodeSnapshot(bytes.with(at, bytes[at] ^ 1))

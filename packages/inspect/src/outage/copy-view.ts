@@ -1,14 +1,14 @@
 /**
- * Shows a peer's own replica, or a copy of another member's, in the shape that the recipes read. A
+ * Shows a peer's own copy, or a copy of another member's, in the shape that the recipes read. A
  * view has no session and refuses every write, so nothing can be acquired through it.
  */
 import { decodeTags } from '@quorate/cluster'
 import type { LocalState, Peer, State } from '@quorate/peer'
 import { checkedPath, copyOfKey, internalsOf } from '@quorate/peer/internal'
-import { epochOf, type KeyValue, type Replica, readSubtree } from '@quorate/replicated-state'
+import { epochOf, type KeyValue, readSubtree, type StateCopy } from '@quorate/replicated-state'
 import type { NamedPeer } from './outage.ts'
 
-export interface ReplicaView
+export interface CopyView
   extends Pick<Peer, 'id' | 'name' | 'jobs' | 'members' | 'quorum' | 'inspect'> {
   readonly state: Pick<State, 'local' | 'cursor' | 'sync' | keyof typeof refused> & {
     readonly session: Pick<State['session'], 'id' | 'isHeld' | 'signal' | 'status'>
@@ -35,17 +35,17 @@ export interface Owner {
 
 export interface StaleOptions {
   /** Another member's state. @default this peer's */
-  readonly copy?: Replica | undefined
+  readonly copy?: StateCopy | undefined
   /** Names that gossip may have forgotten. */
   readonly names: readonly NamedPeer[]
 }
 
 /** Pass `stale` while there is no quorum, or else a linearizable `copy` if the peer has no log. */
-export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): ReplicaView {
+export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): CopyView {
   const { id, name, members, quorum } = peer
   const jobs = copy === undefined ? peer.jobs : jobsOf(peer, copy)
-  const access = internalsOf(peer)?.replica
-  const replica = () => copy ?? access?.own()
+  const access = internalsOf(peer)?.copies
+  const shown = () => copy ?? access?.own()
   // A leader ends the sessions of the dead, so with a quorum an unknown owner has only just joined.
   const isDead = (member: string) => {
     const status = members.get(member)?.status
@@ -56,8 +56,8 @@ export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): Re
     return found.length === 0 ? stale !== undefined : found.every((one) => isDead(one.id))
   }
   const ownerOf = (path: string): Owner | undefined => {
-    const handle = replica()?.tree.get(path)?.owner
-    const session = handle === undefined ? undefined : replica()?.sessions.get(handle)?.id
+    const handle = shown()?.tree.get(path)?.owner
+    const session = handle === undefined ? undefined : shown()?.sessions.get(handle)?.id
     const owner = copy === undefined ? peer.state.ownerOf(path) : session?.peer
     if (owner === undefined) return undefined
     const member = members.get(owner)
@@ -66,7 +66,7 @@ export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): Re
     return { id: owner, name: known?.name, isDead: hasRestarted || isDead(owner) }
   }
   const subtree = (path: string) => {
-    const source = replica()
+    const source = shown()
     return source === undefined ? [] : keysBelow(source, path)
   }
   const local = copy === undefined ? peer.state.local : localOf(copy)
@@ -83,7 +83,7 @@ export function viewOf(peer: Peer, stale?: StaleOptions, copy = stale?.copy): Re
 }
 
 function refuse(): never {
-  throw new Error('a view of a replica is read-only')
+  throw new Error('a view of a copy is read-only')
 }
 
 /** `get` is among them, because it promises a linearizable read. */
@@ -98,18 +98,18 @@ const refused = {
 
 const readOnly = {
   ...refused,
-  /** The maker of a view has either synced the replica or marked it as stale. */
+  /** The maker of a view has either synced the copy or marked it as stale. */
   sync: async () => {},
   session: { id: '', isHeld: false, status: 'none', signal: AbortSignal.abort() },
 } as const
 
 /** The recipes read queues through `jobs`, whose getters a spread would lose. */
-function jobsOf({ jobs }: Peer, { queues }: Replica): Peer['jobs'] {
+function jobsOf({ jobs }: Peer, { queues }: StateCopy): Peer['jobs'] {
   const port = { get: (path: string) => queues.get(path), all: () => queues, submit: refuse }
   return new Proxy(jobs, { get: (_, key) => (key === 'queues' ? port : Reflect.get(jobs, key)) })
 }
 
-function localOf(copy: Replica): LocalState {
+function localOf(copy: StateCopy): LocalState {
   const { tree, limits } = copy
   return {
     get: (path) => copyOfKey(tree.get(checkedPath(path, limits))),
@@ -121,12 +121,12 @@ function localOf(copy: Replica): LocalState {
   }
 }
 
-function cursorOf({ configuration, tree }: Replica): State['cursor'] {
+function cursorOf({ configuration, tree }: StateCopy): State['cursor'] {
   const { foundingId: cluster = '', ...rest } = configuration?.configuration ?? {}
   return { cluster, epoch: epochOf(rest), revision: tree.revision }
 }
 
-function keysBelow({ tree, limits }: Pick<Replica, 'tree' | 'limits'>, path: string): KeyValue[] {
+function keysBelow({ tree, limits }: Pick<StateCopy, 'tree' | 'limits'>, path: string): KeyValue[] {
   checkedPath(path, limits, true)
   const keys: KeyValue[] = []
   for (let hasMore = true; hasMore; ) {

@@ -8,14 +8,14 @@ import {
   pathProblem,
   type Step,
 } from '../../src/index.ts'
-import { Replica } from '../../src/kv/replica.ts'
+import { StateCopy } from '../../src/kv/state-copy.ts'
 import { decodeSnapshot } from '../../src/snapshot/reader.ts'
 import { encodeSnapshot } from '../../src/snapshot/snapshot.ts'
 import { Snapshot } from '../../src/wire/generated/wire.js'
 
-/** A replica with one session, and operations applied in its sequence. */
+/** A copy with one session, and operations applied in its sequence. */
 class World {
-  readonly replica = new Replica()
+  readonly copy = new StateCopy()
   sequence = 0
 
   constructor() {
@@ -24,14 +24,14 @@ class World {
 
   open(peer: string, number: number): void {
     const session = { peer, boot: { counter: 1, nonce: 'n' }, number }
-    this.replica.apply({ type: 'open-session', term: 1, session })
+    this.copy.apply({ type: 'open-session', term: 1, session })
   }
 
   /** Applies it and returns the result, shortened. */
   do(operation: Operation, sequence = ++this.sequence): string {
     const entry = { type: 'operation', term: 1, session: 1, acknowledged: 0 } as const
-    this.replica.apply({ ...entry, sequence, operation })
-    const outcome = this.replica.sessions.get(1)?.outcome(sequence)
+    this.copy.apply({ ...entry, sequence, operation })
+    const outcome = this.copy.sessions.get(1)?.outcome(sequence)
     if (outcome === undefined) return 'nothing'
     if (!outcome.ok) return Object.values(outcome.error).join(' ')
     const versions = outcome.steps.map(({ version }) => `v${version ?? '-'}`)
@@ -40,7 +40,7 @@ class World {
 
   apply(operation: Operation): ChangeBatch | undefined {
     const entry = { type: 'operation', term: 1, session: 1, acknowledged: 0 } as const
-    return this.replica.apply({ ...entry, sequence: ++this.sequence, operation })
+    return this.copy.apply({ ...entry, sequence: ++this.sequence, operation })
   }
 
   transact(...steps: Step[]): ChangeBatch | undefined {
@@ -54,14 +54,14 @@ class World {
 
   /** What a refused operation must leave alone. */
   state(): unknown {
-    const { tree, sessions } = this.replica
+    const { tree, sessions } = this.copy
     const owned = [...(sessions.get(1)?.keys ?? [])].sort()
     const { entries: keys, revision } = tree.entries('/', true)
     return { keys, revision, sequence: tree.sequence, owned }
   }
 
   digest(): Uint8Array {
-    return encodeSnapshot(this.replica)
+    return encodeSnapshot(this.copy)
   }
 
   create = (path: string, ephemeral = false) =>
@@ -116,7 +116,7 @@ describe('applying', () => {
         'version-mismatch 3 1',
       ],
     )
-    assert.equal(world.replica.tree.revision, 1)
+    assert.equal(world.copy.tree.revision, 1)
     assert.deepEqual(
       [world.set('/a', 1), world.set('/c', 0), world.delete('/a', 2)],
       ['2 v2', '3 v1', '4 v-'],
@@ -132,12 +132,12 @@ describe('applying', () => {
       ['ephemeral-parent', 'ephemeral-parent', 'ephemeral-parent', '3 v1'],
     )
     assert.equal(world.set('/e'), '4 v2')
-    assert.equal(world.replica.tree.get('/e')?.owner, 1, 'setting it leaves it with its session')
+    assert.equal(world.copy.tree.get('/e')?.owner, 1, 'setting it leaves it with its session')
   })
 
   it('parents are implicit, and disappear with their last child', () => {
     const world = new World()
-    const { tree } = world.replica
+    const { tree } = world.copy
     world.create('/a/b/z')
     world.create('/a/b/c')
     assert.deepEqual(
@@ -159,7 +159,7 @@ describe('applying', () => {
     world.do(operation, 1)
     world.do(operation, 1)
     assert.equal(world.do(operation, 3), 'nothing')
-    assert.equal(world.replica.tree.get('/a')?.version, 1)
+    assert.equal(world.copy.tree.get('/a')?.version, 1)
     assert.equal(world.do(operation, 2), '2 v2')
   })
 
@@ -168,7 +168,7 @@ describe('applying', () => {
     world.create('/a')
     world.create('/b')
     const operation = { type: 'delete', path: '/a' } as const
-    world.replica.apply({
+    world.copy.apply({
       type: 'operation',
       term: 1,
       session: 1,
@@ -176,7 +176,7 @@ describe('applying', () => {
       acknowledged: 1,
       operation,
     })
-    const session = world.replica.sessions.get(1)
+    const session = world.copy.sessions.get(1)
     assert.equal(session?.outcome(1), undefined)
     assert.ok(session?.outcome(2)?.ok && session.outcome(3)?.ok)
     assert.equal(session.applied, 3)
@@ -187,12 +187,12 @@ describe('applying', () => {
     const max = 2_048
     for (let i = 0; i < max; i++) world.set('/a')
     assert.equal(world.set('/a'), 'nothing')
-    assert.equal(world.replica.tree.get('/a')?.version, max)
+    assert.equal(world.copy.tree.get('/a')?.version, max)
     const operation = { type: 'set', path: '/a', value: fromString('v') } as const
     const entry = { type: 'operation', term: 1, session: 1, operation } as const
-    world.replica.apply({ ...entry, sequence: max + 1, acknowledged: 1 })
+    world.copy.apply({ ...entry, sequence: max + 1, acknowledged: 1 })
     assert.equal(
-      world.replica.tree.get('/a')?.version,
+      world.copy.tree.get('/a')?.version,
       max + 1,
       'it was sent again after an acknowledgement',
     )
@@ -202,9 +202,9 @@ describe('applying', () => {
     const world = new World()
     world.create('/e', true)
     world.open('p', 2)
-    assert.equal(world.replica.sessions.get(1), undefined)
+    assert.equal(world.copy.sessions.get(1), undefined)
     assert.equal(world.create('/late'), 'nothing')
-    assert.equal(world.replica.tree.size, 0)
+    assert.equal(world.copy.tree.size, 0)
   })
 
   it('a transaction is one revision, each step sees those before it', () => {
@@ -223,13 +223,13 @@ describe('applying', () => {
       [2, 2, 2],
     )
     assert.equal(world.last(), '2 v- v2 v- v1 v-')
-    assert.deepEqual([...(world.replica.sessions.get(1)?.keys ?? [])], ['/b'])
+    assert.deepEqual([...(world.copy.sessions.get(1)?.keys ?? [])], ['/b'])
   })
 
   it('a revision check detects a key that was deleted and created again at the same version', () => {
     const world = new World()
     world.create('/a')
-    const { revision = 0 } = world.replica.tree.get('/a') ?? {}
+    const { revision = 0 } = world.copy.tree.get('/a') ?? {}
     const check = (path: string, at: number) =>
       ({ type: 'check-revision', path, revision: at }) as const
     const set = { type: 'set', path: '/a', value: fromString('x') } as const
@@ -241,10 +241,10 @@ describe('applying', () => {
     assert.equal(world.last(), 'version-mismatch 2 0 0')
     world.create('/a')
     world.do(set)
-    assert.equal(world.replica.tree.get('/a')?.version, 2, 'as before')
+    assert.equal(world.copy.tree.get('/a')?.version, 2, 'as before')
     assert.equal(world.transact(check('/a', revision + 1), set), undefined)
     assert.equal(world.last(), 'version-mismatch 2 5 0')
-    const now = world.replica.tree.revision
+    const now = world.copy.tree.revision
     assert.equal(world.transact(check('/a', now)), undefined, 'it only reads')
     assert.equal(world.last(), `${now} v-`)
   })
@@ -286,16 +286,16 @@ describe('applying', () => {
       batch?.changes.map(({ path }) => path),
       ['/a/b/c', '/a/b', '/a/b-', '/a/z'],
     )
-    assert.deepEqual(world.replica.tree.children('/'), ['ab'])
+    assert.deepEqual(world.copy.tree.children('/'), ['ab'])
     assert.equal(world.do({ type: 'delete', path: '/a', recursive: true }), 'key-missing')
     world.create('/e', true)
     world.do({ type: 'delete', path: '/e', recursive: true })
-    assert.equal(world.replica.sessions.get(1)?.keys.size, 0)
+    assert.equal(world.copy.sessions.get(1)?.keys.size, 0)
   })
 
   it('a recursive deletion leaves no trace, and undoing one restores everything', () => {
     const world = new World()
-    const { tree } = world.replica
+    const { tree } = world.copy
     const paths = ['/a', '/a/b/c/d', '/a/b', '/a/e/f', '/k/l']
     for (const path of ['/k', ...paths]) world.create(path)
     world.create('/a/own', true)
@@ -307,7 +307,7 @@ describe('applying', () => {
     assert.equal(tree.bytes, bytes)
     assert.deepEqual(tree.children('/a'), ['b', 'e', 'own', 'timed'])
     assert.deepEqual(tree.nextExpiry?.path, '/a/timed')
-    assert.equal(world.replica.sessions.get(1)?.keys.size, 1)
+    assert.equal(world.copy.sessions.get(1)?.keys.size, 1)
     world.do(remove)
     assert.deepEqual([tree.children('/'), tree.size, tree.nextExpiry], [['k'], 2, undefined])
     world.do({ ...remove, path: '/k' })
@@ -320,30 +320,30 @@ describe('applying', () => {
     const sequential = { ...add, sequential: true } as const
     world.do(sequential)
     world.transact(sequential, sequential)
-    assert.deepEqual(world.replica.tree.children('/q'), [
+    assert.deepEqual(world.copy.tree.children('/q'), [
       's-0000000000000001',
       's-0000000000000002',
       's-0000000000000003',
     ])
     world.do({ type: 'delete', path: '/q', recursive: true })
     world.do(sequential)
-    assert.deepEqual(world.replica.tree.children('/q'), ['s-0000000000000004'])
+    assert.deepEqual(world.copy.tree.children('/q'), ['s-0000000000000004'])
   })
 
   it('sequential names, revisions and versions go far beyond 32 bits, also in a snapshot', () => {
     const world = new World()
     const many = 2 ** 52
     const configuration = { foundingId: 'f', voters: ['p'], seats: 1, settings: fromString('') }
-    world.replica.apply({ type: 'configuration', term: 1, configuration })
-    world.replica.tree.sequence = many
-    world.replica.tree.revision = many
+    world.copy.apply({ type: 'configuration', term: 1, configuration })
+    world.copy.tree.sequence = many
+    world.copy.tree.revision = many
     const operation = { path: '/s-', value: fromString('v'), ephemeral: true } as const
     world.do({ type: 'create', ...operation, sequential: true })
     const read = decodeSnapshot(world.digest())
     assert.deepEqual(read?.tree.children('/'), ['s-4503599627370497'])
     assert.deepEqual([read.tree.sequence, read.tree.revision], [many + 1, many + 1])
     const outcome = read.sessions.get(1)?.outcome(1)
-    assert.deepEqual(outcome, world.replica.sessions.get(1)?.outcome(1))
+    assert.deepEqual(outcome, world.copy.sessions.get(1)?.outcome(1))
     assert.ok(outcome?.ok && outcome.steps[0]?.sequence === many + 1)
   })
 
@@ -354,15 +354,15 @@ describe('applying', () => {
     add('/c')
     add('/c/d')
     world.set('/c')
-    assert.deepEqual(world.replica.tree.children('/c'), ['d'], 'one that was empty stays')
+    assert.deepEqual(world.copy.tree.children('/c'), ['d'], 'one that was empty stays')
     world.create('/c/d/x/y', true)
-    const batch = world.replica.apply({ type: 'end-session', term: 1, session: 1, isClosing: true })
+    const batch = world.copy.apply({ type: 'end-session', term: 1, session: 1, isClosing: true })
     assert.deepEqual(batch?.changes.map(shown), [
       'delete /c/d/x/y v1',
       'delete /c/d v1',
       'delete /c v2',
     ])
-    assert.equal(world.replica.tree.size, 0)
+    assert.equal(world.copy.tree.size, 0)
   })
 
   it('a container stays when its last key is replaced in one transaction', () => {
@@ -371,8 +371,8 @@ describe('applying', () => {
     world.do({ type: 'create', path: '/c', value, ephemeral: false, container: true })
     world.create('/c/1')
     world.transact({ type: 'delete', path: '/c/1' }, { type: 'set', path: '/c/2', value })
-    assert.deepEqual(world.replica.tree.children('/c'), ['2'])
-    assert.notEqual(world.replica.tree.get('/c'), undefined)
+    assert.deepEqual(world.copy.tree.children('/c'), ['2'])
+    assert.notEqual(world.copy.tree.get('/c'), undefined)
   })
 
   it('a container that a transaction creates stays, even if it replaces another one', () => {
@@ -384,10 +384,10 @@ describe('applying', () => {
     world.create('/p/x')
     world.transact({ type: 'delete', path: '/c', recursive: true }, container('/c'))
     world.transact({ type: 'delete', path: '/p/x' }, container('/p'))
-    assert.deepEqual(world.replica.tree.children('/'), ['c', 'p'])
+    assert.deepEqual(world.copy.tree.children('/'), ['c', 'p'])
     world.create('/c/2')
     world.delete('/c/2')
-    assert.deepEqual(world.replica.tree.children('/'), ['p'])
+    assert.deepEqual(world.copy.tree.children('/'), ['p'])
   })
 
   it('a sequential key takes the next name that is free', () => {
@@ -397,14 +397,14 @@ describe('applying', () => {
     const add = { type: 'create', path: '/q/s-', value: fromString('v'), ephemeral: false } as const
     world.do({ ...add, sequential: true })
     world.do({ ...add, sequential: true })
-    const names = world.replica.tree.children('/q').map((name) => Number(name.slice(2)))
+    const names = world.copy.tree.children('/q').map((name) => Number(name.slice(2)))
     assert.deepEqual(names, [1, 2, 3, 4])
   })
 
   it('a snapshot that contains a key twice is invalid', () => {
     const world = new World()
     const configuration = { foundingId: 'f', voters: ['p'], seats: 1, settings: fromString('') }
-    world.replica.apply({ type: 'configuration', term: 1, configuration })
+    world.copy.apply({ type: 'configuration', term: 1, configuration })
     world.create('/a')
     const wire = Snapshot.decode(world.digest())
     const [key] = wire.keys
@@ -416,7 +416,7 @@ describe('applying', () => {
     const world = new World()
     const value = fromString('v')
     const configuration = { foundingId: 'f', voters: ['p'], seats: 1, settings: value }
-    world.replica.apply({ type: 'configuration', term: 1, configuration })
+    world.copy.apply({ type: 'configuration', term: 1, configuration })
     world.do({ type: 'create', path: '/c', value, ephemeral: false, container: true })
     world.do({ type: 'create', path: '/c/s-', value, ephemeral: true, sequential: true })
     world.transact({ type: 'check', path: '/c', version: 1 }, { type: 'delete', path: '/none' })
@@ -428,11 +428,11 @@ describe('applying', () => {
     assert.equal(read.tree.get('/c')?.isContainer, true)
     assert.deepEqual(
       [...(read.sessions.get(1)?.outcomes ?? [])],
-      [...(world.replica.sessions.get(1)?.outcomes ?? [])],
+      [...(world.copy.sessions.get(1)?.outcomes ?? [])],
     )
   })
 
-  it('every replica refuses an operation over the limits', () => {
+  it('every copy refuses an operation over the limits', () => {
     const world = new World()
     assert.match(world.create('/a//b'), /^invalid/)
     assert.match(
@@ -452,7 +452,7 @@ describe('applying', () => {
       { ...create, path: `/${'x'.repeat(1_010)}`, ephemeral: false, sequential: true },
     ]
     for (const operation of refused) assert.match(world.do(operation), /^invalid/)
-    assert.equal(world.replica.tree.revision, 0)
+    assert.equal(world.copy.tree.revision, 0)
   })
 })
 

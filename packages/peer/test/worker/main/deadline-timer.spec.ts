@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { LeaseTimer } from '../../../src/worker/main/lease-timer.ts'
+import { DeadlineTimer } from '../../../src/worker/main/deadline-timer.ts'
 
 /** Held until a deadline that the test moves. */
 class Example {
@@ -7,7 +7,7 @@ class Example {
   until: number | undefined = 100
   readonly passedAt: number[] = []
   timers = new Set<{ readonly at: number; readonly callback: () => void }>()
-  readonly limit = new LeaseTimer({
+  readonly limit = new DeadlineTimer({
     clock: {
       now: () => this.now,
       setTimer: (at, callback) => {

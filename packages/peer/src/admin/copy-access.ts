@@ -1,22 +1,22 @@
 /**
- * Lets the command and the dashboard read a peer's own replica, and fetch a copy of another member's.
+ * Lets the command and the dashboard read a peer's own copy, and fetch a copy of another member's.
  * `Peer` has no public method for this, because applications must not act on such a copy.
  */
 import { performance } from 'node:perf_hooks'
 import { type CopyRange, limitsOf } from '@quorate/cluster'
 import type { PeerId } from '@quorate/kernel'
-import { keysPerTurn, type Replica, SnapshotReader } from '@quorate/replicated-state'
+import { keysPerTurn, SnapshotReader, type StateCopy } from '@quorate/replicated-state'
 import { realTime } from '../async/real-time.ts'
 import type { ClusterView } from '../contract/view.ts'
 import type { AdminRequests } from './admin-requests.ts'
 
 export type CopyScope = NonNullable<CopyRange['scope']>
 
-export interface ReplicaAccess {
+export interface CopyAccess {
   readonly own: () => ClusterView['state']
   /**
    * Fetches a member's applied state, or a part of it. Resolves with undefined if the member has none,
-   * refuses or is silent for 5 s. This peer's own replica does not change.
+   * refuses or is silent for 5 s. This peer's own copy does not change.
    * `onProgress` gets the number of bytes that have arrived.
    */
   readonly copyOf: (
@@ -24,12 +24,12 @@ export interface ReplicaAccess {
     signal?: AbortSignal,
     onProgress?: (bytes: number) => void,
     what?: Pick<CopyRange, 'scope' | 'isLinearizable'>,
-  ) => Promise<Replica | undefined>
+  ) => Promise<StateCopy | undefined>
 }
 
 const decodingSliceMs = 4
 
-export function accessTo(cluster: ClusterView, admin: AdminRequests): ReplicaAccess {
+export function accessTo(cluster: ClusterView, admin: AdminRequests): CopyAccess {
   let copies = 0
   return {
     own: () => cluster.state,
@@ -68,7 +68,7 @@ async function fetchSnapshot(
 async function decode(
   pieces: readonly Uint8Array[],
   signal: AbortSignal | undefined,
-): Promise<Replica | undefined> {
+): Promise<StateCopy | undefined> {
   const reader = new SnapshotReader(pieces, keysPerTurn, limitsOf)
   while (!reader.isDone) {
     await new Promise<void>((resolve) => realTime.setTimeout(resolve, 0))

@@ -1,8 +1,8 @@
 /**
- * L3: replicas at the same log index have the same state. Every replica makes the changes that the
+ * L3: copies at the same log index have the same state. Every copy makes the changes that the
  * committed log prescribes, batch by batch, and digests at the same index are equal. S1: an
  * ephemeral key exists exactly as long as its session, unless it was deleted. At the end, all
- * replicas hold the same tree.
+ * copies hold the same tree.
  */
 
 import type { ClusterNotice } from '@quorate/cluster'
@@ -17,13 +17,13 @@ import type { Oracle } from '../oracle.ts'
 const digestEvery = 16
 
 interface Seen {
-  /** Batches and snapshot revisions that the replica has reported and that are not yet compared. */
+  /** Batches and snapshot revisions that the copy has reported and that are not yet compared. */
   readonly told: (ChangeBatch | number)[]
   revision: number
   appliedIndex: number
 }
 
-export class Replicas implements Observer {
+export class EqualCopies implements Observer {
   readonly #simulation: Simulation
   readonly #oracle: Oracle
   readonly #seen = new Map<ProcessRun, Seen>()
@@ -84,7 +84,7 @@ export class Replicas implements Observer {
     this.#simulation.report('L3', `${run.name} applies ${said}; the log says ${log}`)
   }
 
-  /** Checks that the replica's ephemeral keys and its sessions refer to each other. */
+  /** Checks that the copy's ephemeral keys and its sessions refer to each other. */
   #checkSessionsKeys(run: ProcessRun): void {
     const { tree, sessions } = run.host.cluster.state
     let owned = 0
@@ -123,7 +123,7 @@ export class Replicas implements Observer {
     }
   }
 
-  /** Skips a replica that lags: its state is older, not wrong, and L4 checks what it lacks. */
+  /** Skips a copy that lags: its state is older, not wrong, and L4 checks what it lacks. */
   #compareTree(run: ProcessRun): void {
     const { tree, appliedIndex } = run.host.cluster.state
     if (appliedIndex !== this.#oracle.index) return

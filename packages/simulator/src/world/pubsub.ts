@@ -18,7 +18,7 @@ const doubled = 0.05
 const late = 0.03
 const latestMs = 8_000
 
-export interface GossipOptions {
+export interface PubsubOptions {
   readonly world: World
   readonly topology: Topology
   /** Called for every published message before it is sent. */
@@ -27,15 +27,15 @@ export interface GossipOptions {
   readonly interfere?: Interfere | undefined
 }
 
-export class GossipNetwork {
-  readonly #options: GossipOptions
+export class PubsubNetwork {
+  readonly #options: PubsubOptions
   readonly #handles = new Map<SimulatedProcess, Handle>()
   readonly #listening = new Set<SimulatedProcess>()
   published = 0
   lost = 0
   late = 0
 
-  constructor(options: GossipOptions) {
+  constructor(options: PubsubOptions) {
     this.#options = options
   }
 
