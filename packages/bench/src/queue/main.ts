@@ -32,13 +32,26 @@ const loads: readonly Load[] = [
 const manyDelayed: Load = { ...usual, title: 'concurrency 50, 100,000 delayed', delayed: 100_000 }
 const manyWaiting: Load = { ...usual, title: 'concurrency 50, 100,000 waiting', waiting: 100_000 }
 
-const putKinds: Record<PutKind, string> = {
+const putKinds: Partial<Record<PutKind, string>> = {
   plain: 'plain',
   signal: 'with a signal',
   capacity: 'into a queue with a capacity',
 }
 /** The puts of all three processes stay below the highest capacity. */
 const putLoad = { callers: 50, count: 1_500 }
+
+interface CostLoad {
+  readonly title: string
+  readonly kind: PutKind
+  readonly callers: number
+  readonly count: number
+}
+
+const costLoads: readonly CostLoad[] = [
+  { title: 'Puts of 3 callers', kind: 'plain', callers: 3, count: 300 },
+  { title: 'Writes of a key, for comparison', kind: 'key', callers: 3, count: 300 },
+  { title: 'Puts of 150 callers', kind: 'plain', callers: 150, count: 6_000 },
+]
 
 const runMs = 1_000
 /** V8 optimises the path of a single job only after about this many. */
@@ -95,13 +108,13 @@ class Group {
     return (1_000 * putLoad.count * results.length) / Math.max(...results.map(({ ms }) => ms))
   }
 
-  /** Milliseconds a put, for three callers that are all in one process, or each in its own. */
-  async msPerPut(queue: string, peers: 1 | 3, at: number): Promise<number> {
-    const count = 300 / peers
-    const request = { type: 'produce', queue, kind: 'plain', callers: 3 / peers, count } as const
+  /** Milliseconds a put, for callers that are all in one process, or spread over the three. */
+  async msPerPut({ kind, callers, count }: CostLoad, peers: 1 | 3, at: number): Promise<number> {
+    const share = { callers: callers / peers, count: count / peers }
+    const request = { type: 'produce', queue: 'cost', kind, ...share } as const
     const producers = peers === 1 ? this.#processes.slice(at, at + 1) : this.#processes
     const results = await Promise.all(producers.map((one) => one.ask(request, 'produced')))
-    return Math.max(...results.map(({ ms }) => ms)) / 300
+    return Math.max(...results.map(({ ms }) => ms)) / count
   }
 
   get first(): Process {
@@ -165,23 +178,27 @@ async function putTable(): Promise<string> {
   await group.putRate('warm-up', 'signal')
   for (let i = 0; i < repetitions; i++)
     for (const [at, kind] of kinds.entries()) samples[at]?.push(await group.putRate(kind + i, kind))
-  const costs = { 1: [] as number[], 3: [] as number[] }
-  // Each process has a turn as the only producer, because the leader's puts are faster.
-  for (let i = 0; i < 3 * repetitions; i++)
-    for (const peers of [1, 3] as const)
-      costs[peers].push(await group.msPerPut('cost', peers, i % 3))
-  const [one, three] = [median(costs[1]), median(costs[3])]
+  const cost: string[][] = []
+  for (const load of costLoads) cost.push(await costRow(group, load))
   await group.kill()
   const medians = samples.map(median)
   const rows = kinds.map((kind, at) => {
     const [rate = 0, plain = 0] = [medians[at], medians[0]]
     return [`Puts a second, ${putKinds[kind]}`, shown(rate), (rate / plain).toFixed(2)]
   })
-  const cost = [['µs a put', shown(1_000 * three), shown(1_000 * one), (three / one).toFixed(2)]]
   return [
     markdown([`3 processes, ${putLoad.callers} callers each`, 'Quorate', 'Ratio to plain'], rows),
-    markdown(['3 callers', 'On three peers', 'On one', 'Ratio'], cost),
+    markdown(['µs each', 'On three peers', 'On one', 'Ratio'], cost),
   ].join('\n\n')
+}
+
+async function costRow(group: Group, load: CostLoad): Promise<string[]> {
+  const costs = { 1: [] as number[], 3: [] as number[] }
+  // Each process has a turn as the only producer, because the leader's puts are faster.
+  for (let i = 0; i < 3 * repetitions; i++)
+    for (const peers of [1, 3] as const) costs[peers].push(await group.msPerPut(load, peers, i % 3))
+  const [one, three] = [1_000 * median(costs[1]), 1_000 * median(costs[3])]
+  return [load.title, shown(three), shown(one), (three / one).toFixed(2)]
 }
 
 /** Alternates between a cluster without groups, and one with 10,000, of which 9,000 are blocked. */

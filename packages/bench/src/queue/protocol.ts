@@ -4,7 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { report } from '@quorate/test-support/processes/parent'
 
-export type PutKind = 'plain' | 'signal' | 'capacity'
+/** `key` is a write of a key in place of the put. */
+export type PutKind = 'plain' | 'signal' | 'capacity' | 'key'
 
 export type Request =
   | { type: 'fill'; queue: string; count: number; delayMs: number; groups?: number }

@@ -34,6 +34,7 @@ serve({
     return (await jobs.counts()).waiting
   },
   putOne(name, kind) {
+    if (kind === 'key') return peer.state.json.set(`/${name}`, payload)
     const jobs = queue(peer, name, kind === 'capacity' ? { capacity: 10_000 } : {}).json
     return jobs.put(payload, kind === 'signal' ? { signal: AbortSignal.timeout(60_000) } : {})
   },
