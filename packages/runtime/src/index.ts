@@ -68,6 +68,7 @@ export { pm2KillTimeoutMs } from './takeover.ts'
 export {
   clearTimeout,
   dateNow,
+  nextTick,
   nextTurn,
   performanceNow,
   queueMicrotask,

@@ -21,6 +21,8 @@ const keptBytes = 4_194_304
 const numberBytes = 10
 /** A call to the engine costs as much as encoding this many code units in JavaScript. */
 const longText = 64
+const doubleBytes = new Uint8Array(8)
+const doubleView = new DataView(doubleBytes.buffer)
 
 /** A long byte field, and the offset in the scratch buffer where it belongs. */
 interface LongField {
@@ -98,8 +100,8 @@ export class WireWriter {
 
   double(value: number): this {
     this.#reserve(8)
-    const { buffer, byteOffset } = this.#bytes
-    new DataView(buffer, byteOffset + this.#at).setFloat64(0, value, true)
+    doubleView.setFloat64(0, value, true)
+    this.#bytes.set(doubleBytes, this.#at)
     this.#at += 8
     return this
   }

@@ -1,18 +1,17 @@
 import { onAbort } from './on-abort.ts'
 
 /** Waits for `done` without cancelling it. Rejects with the signal's reason on abort. */
-export async function unlessAborted<T>(
-  done: Promise<T>,
-  signal: AbortSignal | undefined,
-): Promise<T> {
-  if (signal === undefined) return await done
-  const { promise, reject } = Promise.withResolvers<never>()
+export function unlessAborted<T>(done: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+  if (signal === undefined) return done
+  const { promise, resolve, reject } = Promise.withResolvers<T>()
   const giveUp = () => reject(signal.reason)
-  const unsubscribe = onAbort(signal, giveUp)
-  try {
-    if (signal.aborted) giveUp()
-    return await Promise.race([promise, done])
-  } finally {
-    unsubscribe()
-  }
+  const unsubscribe = signal.aborted ? void giveUp() : onAbort(signal, giveUp)
+  const settleBy =
+    <Outcome>(settle: (outcome: Outcome) => void) =>
+    (outcome: Outcome) => {
+      unsubscribe?.()
+      settle(outcome)
+    }
+  done.then(settleBy(resolve), settleBy(reject))
+  return promise
 }

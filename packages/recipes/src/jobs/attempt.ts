@@ -188,7 +188,7 @@ class Attempt<Result> implements RunningAttempt {
     const endedAt = this.#now()
     const durationMs = Math.max(0, endedAt - this.#startedAt)
     const outcome = outcomes[verdict.cause]
-    this.#ended.resolve({ outcome, thrown, endedAt, durationMs, ...verdict })
+    this.#ended.resolve({ ...verdict, outcome, thrown, endedAt, durationMs })
     this.#abortAtEnd()
   }
 

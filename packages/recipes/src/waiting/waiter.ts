@@ -54,6 +54,8 @@ export class Waiter {
   readonly wake = (): void => {
     this.#isWoken = true
     this.#resolve?.()
+    // Node reports each further resolution of a promise, which is slow.
+    this.#resolve = undefined
   }
 
   /** Forgets the changes and calls of `wake` so far. */
@@ -75,7 +77,7 @@ export class Waiter {
     if (isUnref) timer?.unref()
     const unsubscribe = signal && onAbort(signal, this.wake)
     this.#resolve = () => resolve(false)
-    if (isContinuous && this.#isWoken) resolve(false)
+    if (isContinuous && this.#isWoken) this.wake()
     const isLate = await promise
     const slice = this.#options.time && untilSlice(time)
     if (slice !== undefined) await slice

@@ -11,6 +11,7 @@ import {
   type Item,
   keyOfConsumer,
   maxQueueBatch,
+  nextTick,
   type Queue,
   type QueuePort,
   type QueueResult,
@@ -125,7 +126,7 @@ export class QueueConsumer {
    */
   report({ number, claim }: ClaimOf, verdict: Verdict): Promise<boolean> {
     const { promise, resolve, reject } = Promise.withResolvers<boolean>()
-    this.#reports.push({ promise, resolve, reject, ending: { item: number, claim, ...verdict } })
+    this.#reports.push({ promise, resolve, reject, ending: { ...verdict, item: number, claim } })
     this.wake()
     return promise
   }
@@ -387,5 +388,7 @@ export class QueueConsumer {
       this.#endClaim(claim)
       this.#owner.onClaimed(dropped.flatMap((number) => itemOf(number) ?? []))
     }
+    // Handlers that end without I/O then share one action, instead of two that alternate for good.
+    await new Promise<void>(nextTick)
   }
 }

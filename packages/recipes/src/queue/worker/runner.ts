@@ -15,8 +15,9 @@ import type { QueueAddress } from '../address.ts'
 import type { QueueConsumer, Verdict } from '../consumer/consumer.ts'
 import type { HeldItem } from '../consumer/held-item.ts'
 import type { Encoding } from '../encodings.ts'
+import { jobOf } from './job.ts'
 import { explanationOf, type Loss, Losses } from './losses.ts'
-import type { QueueHandler, QueueJob, WorkerSettings } from './options.ts'
+import type { QueueHandler, WorkerSettings } from './options.ts'
 import { retryDelayOf } from './retry-delay.ts'
 import type { WorkerRole } from './role.ts'
 
@@ -91,7 +92,14 @@ export class ItemRunner<T> {
     }
     const end = await (definition.role === undefined
       ? startAttempt(options, (attempt) =>
-          definition.handler(this.#jobOf(held, attempt, definition)),
+          // A value that does not decode fails the attempt.
+          definition.handler(
+            jobOf(definition.decode(item.value, definition.path), {
+              held,
+              attempt,
+              listening: this.#listening,
+            }),
+          ),
         ).ended
       : definition.role.perform(held, options))
     if (end === 'unstarted') return this.#consumer.undo(item)
@@ -128,31 +136,6 @@ export class ItemRunner<T> {
     if (role !== undefined) return role.onDropped(item)
     this.#warn(item, `is kept as failed: ${item.error}`, { attempt: item.attempts })
     this.#reporter.publish({ outcome: 'failed', durationMs: 0 })
-  }
-
-  /** A value that does not decode fails the attempt. */
-  #jobOf(held: HeldItem, attempt: RunningAttempt, { decode }: Handling<T>): QueueJob<T> {
-    const { path } = this.#definition
-    const { item, fencingToken } = held
-    const listening = this.#listening
-    return {
-      value: decode(item.value, path),
-      id: item.isIdGenerated ? undefined : item.id,
-      group: item.group,
-      priority: item.priority,
-      at: item.at === undefined ? undefined : new Date(item.at),
-      attempt: item.attempts,
-      fencingToken,
-      get signal() {
-        if (!attempt.hasEnded) listening.set(held, attempt)
-        return attempt.signal
-      },
-      // The item stays held after a timeout or a drain's deadline, until the handler has ended.
-      get isHeld() {
-        const { isHeld } = held
-        return attempt.check()?.cause !== 'lost' && !attempt.hasEnded && isHeld
-      },
-    }
   }
 
   async #verdictOf(held: HeldItem, end: AttemptEnd): Promise<Verdict> {
