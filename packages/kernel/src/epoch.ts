@@ -43,3 +43,8 @@ export function tokenOf(epoch: number, count: number): bigint {
   const base = isClockEpoch(epoch) ? BigInt(epoch) << 20n : (BigInt(epoch) - 1n) << 48n
   return base + BigInt(count)
 }
+
+/** The first epoch whose tokens all exceed `token`. It is a clock epoch if `current` is one. */
+export function epochAbove(token: bigint, current: number): number {
+  return isClockEpoch(current) ? Number(token >> 20n) + 1 : Number(token >> 48n) + 2
+}

@@ -18,6 +18,7 @@
 export {
   asClockEpoch,
   clockEpoch,
+  epochAbove,
   isClockEpoch,
   maxCountedEpoch,
   nextEpoch,

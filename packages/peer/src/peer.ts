@@ -185,8 +185,8 @@ export class Peer extends PeerEmitter {
 
   /**
    * Raises the cluster's epoch, revision and sequence number to at least these values, and with
-   * them all later fencing tokens. Use it when the cluster takes over from another, as `quorate
-   * restore` does. It lowers nothing, changes no key, and cannot be undone.
+   * them all later fencing tokens. If a resource refuses the tokens, pass its highest as `aboveToken`.
+   * It lowers nothing, changes no key, and cannot be undone.
    *
    * @throws QuorateError ERR_QUORATE_OPTION, ERR_QUORATE_STOPPED
    */

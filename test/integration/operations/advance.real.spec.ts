@@ -59,6 +59,27 @@ onEachThread('peer.advance', function (worker) {
     assert.ok((await until('a leader', () => again.leadership?.fencingToken)) > raised)
   })
 
+  for (const bootstrap of ['auto', { expect: 1 }]) {
+    it(`raises all tokens above a given one, with ${JSON.stringify(bootstrap)}`, async () => {
+      const peer = await start({ bootstrap })
+      // A low token, the last of an epoch of each kind, and the highest that is allowed.
+      const lastOf = (epoch) => tokenOf(epoch + 1, 0) - 1n
+      for (const aboveToken of [0n, lastOf(2), lastOf(Date.now() + 86_400_000), 2n ** 62n - 1n]) {
+        const before = await tokenAt(peer)
+        await peer.advance({ aboveToken })
+        const after = await tokenAt(peer)
+        assert.ok(after > aboveToken && after > before, `${after} after ${aboveToken}`)
+        assert.ok((await until('a leader', () => peer.leadership?.fencingToken)) > aboveToken)
+      }
+      for (const aboveToken of [7, '7', null, -1n, 2n ** 62n]) {
+        await assert.rejects(peer.advance({ aboveToken }), {
+          code: 'ERR_QUORATE_OPTION',
+          message: /aboveToken.*a bigint from 0 to/,
+        })
+      }
+    })
+  }
+
   it('refuses an epoch whose tokens would not fit a BIGINT', async () => {
     const peer = await start({ bootstrap: { expect: 1 } })
     await assert.rejects(peer.advance({ epoch: 2 ** 32 - 1 }), {

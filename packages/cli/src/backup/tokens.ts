@@ -6,7 +6,7 @@
  * file. The revision therefore starts at a number derived from the wall clock, which grows faster
  * than a cluster's revisions do.
  */
-import { clockEpoch, isClockEpoch, nextEpoch, tokenOf } from '@quorate/kernel'
+import { clockEpoch, epochAbove, isClockEpoch, nextEpoch, tokenOf } from '@quorate/kernel'
 import type { AdvanceOptions, Cursor } from '@quorate/peer'
 import type { Header } from './format.ts'
 
@@ -41,7 +41,7 @@ export function countersFor(takeover: Takeover): AdvanceOptions | undefined {
     return target.sequence >= sequence ? undefined : { sequence }
   }
   // The cluster keeps its kind of epoch.
-  if (isClockEpoch(target.epoch)) return { epoch: Number(token >> 20n) + 1, sequence }
+  if (isClockEpoch(target.epoch)) return { epoch: epochAbove(token, target.epoch), sequence }
   const revision = token - tokenOf(target.epoch, 0)
   if (takeover.keepsEpoch === true && revision < maxRaisedRevision) {
     const isReached = target.revision >= revision && target.sequence >= sequence
@@ -49,7 +49,7 @@ export function countersFor(takeover: Takeover): AdvanceOptions | undefined {
   }
   // The leader's token counts terms, which start again, so only a later epoch puts it above a token.
   const ownEpoch = countedEpochOf(ofBackup) + (ofBackup > 0n && isClockEpoch(header.epoch) ? 1 : 0)
-  const epoch = Math.max(ownEpoch, countedEpochOf(aboveToken) + 1)
+  const epoch = Math.max(ownEpoch, epochAbove(aboveToken, target.epoch))
   return { epoch, revision: Number(ofBackup % 2n ** 48n), sequence }
 }
 
