@@ -6,7 +6,7 @@ const manual = pages.filter((page) => page.startsWith('docs/'))
 
 describe('the length of the documentation', () => {
   const limits = [
-    ['the manual', manual, 70_000, "tell each thing once, and move details to a package's README"],
+    ['the manual', manual, 70_000, 'tell each thing once, and leave internal waits to the code'],
     ['the contract', ['docs/reference/guarantees.md'], 1_500, 'move mechanisms to a design page'],
     ['the guide for contributors', ['CONTRIBUTING.md'], 1_500, 'move details beside their code'],
   ]

@@ -4,7 +4,7 @@
  *
  * While a leader holds its lease, no later leader has been elected, so it has every committed entry.
  * If it also has proof that too few voters are left for an election, none ever will be, except by
- * the voter sets that it appends from then on. See docs/explanation/replication.md.
+ * the voter sets that it appends from then on.
  *
  * On several hosts one firewall could fake the proof for all voters, so this is for one host only.
  */

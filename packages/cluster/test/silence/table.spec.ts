@@ -8,7 +8,7 @@ const words = { true: 'yes', false: 'no', cutOff: 'cut off' }
 
 describe('the states of a silence', () => {
   it('have the same rules in the README as in the code, in the same order', () => {
-    const [, section] = readFileSync(page, 'utf8').split(/^### After a silence|^### Copies/m)
+    const [, section] = readFileSync(page, 'utf8').split(/^### After a silence|^## Overload/m)
     const shown = section
       .match(/^\| (?!State|---).*\|/gm)
       .map((row) => row.toLowerCase().slice(2, -2).split(' | '))
