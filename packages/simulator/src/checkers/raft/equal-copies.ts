@@ -61,7 +61,8 @@ export class EqualCopies implements Observer {
     if (state.appliedIndex === seen.appliedIndex) return
     seen.appliedIndex = state.appliedIndex
     this.#checkSessionsKeys(run)
-    if (state.appliedIndex % digestEvery === 0) this.#compareDigest(run)
+    // `Excerpts` compares an excerpt.
+    if (state.appliedIndex % digestEvery === 0 && !state.replica.isExcerpt) this.#compareDigest(run)
   }
 
   readonly onVerdict = (): void => {

@@ -1,4 +1,5 @@
 /** Further injected bugs in lifetimes, TTL keys and additions. `all.ts` explains the rows. */
+import { excerptOfLock } from '../../../src/scenarios/state/excerpts.ts'
 import { takenOverKey } from '../../../src/scenarios/state/lifetimes.ts'
 import { renewedKey } from '../../../src/scenarios/state/overwritten-keys.ts'
 import { faults, type Mutation } from '../mutation.ts'
@@ -97,5 +98,17 @@ export const keyMutations: readonly Mutation[] = [
     // Later sums, watches and reads then show a counter that the log has deleted.
     alsoSeenBy: ['S3', 'W1', 'S4'],
     plan: { ...faults(), operationEveryMs: 40, safetyMs: 16_000 },
+  },
+  {
+    invariant: 'L3',
+    name: 'an excerpt lacks the first key of its folder',
+    edits: [
+      {
+        file: 'replicated-state/src/learners/excerpt.ts',
+        find: '[...tree.childPaths(folder)]',
+        replace: '[...tree.childPaths(folder)].slice(1)',
+      },
+    ],
+    scenario: excerptOfLock,
   },
 ]
