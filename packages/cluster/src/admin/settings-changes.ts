@@ -11,10 +11,12 @@ import {
   RepeatedRequests,
   safetyPeriodOf,
 } from '@quorate/kernel'
+import type { Member } from '@quorate/membership'
 import {
   baselineFeatures,
   epochOf,
   type Feature,
+  features,
   hasReached,
   maxCounters,
   maxSettingsBytes,
@@ -24,7 +26,7 @@ import {
 import { equals } from 'uint8arrays/equals'
 import type { VoterHints } from '../connections/voter-hints.ts'
 import type { ClusterInput } from '../contract/cluster.ts'
-import { peersLacking } from '../members/feature-support.ts'
+import { peersLacking, supports } from '../members/feature-support.ts'
 import type { Component } from '../routing/component.ts'
 import type { Inbound } from '../routing/inbox.ts'
 import type { ClusterParts } from '../routing/parts.ts'
@@ -47,6 +49,9 @@ const unknownPeerPeriods = 2
 /** Only gossip or an answer helps with a voter that has a disk and no session: it keeps its vote for long. */
 const absentVoterPeriods = 0.5
 
+/** A peer follows the log for 300 ms after it has announced its leave, and longer if it is busy. */
+const leavingMs = 1_000
+
 export class SettingsChanges implements Component {
   readonly #parts: ClusterParts
   readonly #requests = new RepeatedRequests<number, SettingsChange>()
@@ -56,6 +61,8 @@ export class SettingsChanges implements Component {
   #former: { readonly term: number; readonly settings: Uint8Array; at: Instant } | undefined
   /** Since when only peers of unknown release have kept a feature from being enabled. */
   readonly #unknownSince = new Map<Feature, Instant>()
+  /** Until when a peer that lacks the feature may still be leaving. The feature would be fatal to it. */
+  readonly #leavingUntil = new Map<string, Instant>()
   readonly #absentVoters: AbsentVoters
   readonly #features: readonly string[] | undefined
 
@@ -72,6 +79,14 @@ export class SettingsChanges implements Component {
 
   onState({ type }: StateEffect): void {
     if (type === 'abandoned') this.#unknownSince.clear()
+  }
+
+  onMember(member: Member, now: Instant): void {
+    if (member.status !== 'left') return
+    for (const feature of this.#features ?? features) {
+      if (!supports(member, feature, this.#features))
+        this.#leavingUntil.set(feature, now + leavingMs)
+    }
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
@@ -112,6 +127,7 @@ export class SettingsChanges implements Component {
     const needsCheck = feature !== undefined && needsSupport(feature, before)
     const lacking = needsCheck ? this.#peersLacking(feature) : []
     if (needsCheck && this.#awaitsUnknown(feature, lacking, before, now)) return
+    if (needsCheck && lacking.length === 0 && now < (this.#leavingUntil.get(feature) ?? now)) return
     const { counters } = change
     const { revision, sequence } = state.tree
     const reached = { epoch: epochOf(applied.configuration), revision, sequence }

@@ -56,7 +56,7 @@ export async function whenNative(
       const isBlocked = isCapacityError(error) || isRefusal(error, unsupported)
       if (!(isBlocked ? waits : isConflict(error) || error instanceof OperationAbandonedError))
         throw error
-      if (isBlocked) warnOnce(peer, `the consumers of ${path} wait: ${(error as Error).message}`)
+      if (isBlocked) warnOnce(peer, `${path} runs no job for now: ${(error as Error).message}`)
     }
     // After a conflict, this pause leaves the work to the other converter.
     await pauseOn(peer.jobs.time, recheckMs, signal)
@@ -67,7 +67,7 @@ export async function whenNative(
 const unsupported = 'ERR_QUORATE_FEATURE_UNSUPPORTED'
 
 function unsupportedError(peers: readonly string[]): QuorateError {
-  const text = `queues need every peer to be upgraded; upgrade or remove ${peers.join(', ')}`
+  const text = `queues and schedules need every peer to be upgraded; upgrade or remove ${peers.join(', ')}`
   return new QuorateError(unsupported, text, { feature: 'queues', peers })
 }
 

@@ -67,6 +67,25 @@ export const featureAfterUpgrade: Scenario = {
   },
 }
 
+export const featureAfterLeaving: Scenario = {
+  name: 'a feature is not enabled while the last peer of the earlier release is still leaving',
+  run: (begin) => {
+    const script = begin()
+    const { leader } = script.bootstrap()
+    const earlier = script.add({ hasBootstrap: false })
+    earlier.setup = { timing: lanTiming, isEarlier: true }
+    earlier.start()
+    script.settle()
+    script.leave(earlier)
+    const hasLeft = () => script.of(leader).membership.get(earlier.id)?.status === 'left'
+    script.until('it has announced its leave', hasLeft, 3_000)
+    script.check(enable(script, leader, 2_000) === '', 'the feature is enabled')
+    script.check(earlier.run === undefined, 'the earlier peer had ended by then')
+    script.check(script.marks('earlier-release-refused') === 0, 'it has not seen the feature')
+    script.conclude()
+  },
+}
+
 export const featureBesideUnknownVoter: Scenario = {
   name: 'a request for a feature waits for a voter of unknown release, and holds up no write',
   run: (begin) => {
