@@ -76,7 +76,8 @@ async function observers(stage: Stage) {
   await once(server, 'listening')
   metrics ??= await prometheusMetrics(peer)
   await prepare(() => fill(stage))
-  await step('10 scrapes', 1, () => each(10, () => metrics.text(), 1))
+  // Each queue has its own series.
+  await step('10 scrapes', 10, () => each(10, () => metrics.text(), 1))
   await step('100 inspect', 1, () => each(100, () => peer.inspect(), 1))
   const load = async (view: string) => {
     const answer = await fetch(`http://127.0.0.1:${server.address().port}/?view=${view}`, {
