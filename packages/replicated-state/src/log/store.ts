@@ -52,6 +52,9 @@ export interface EncodedSnapshot {
   readonly isExcerpt?: true
 }
 
+/** A restart applies its last entries before V8 has optimised that code. */
+const restoredEntriesPerTurn = 512
+
 /** A snapshot that is being written, and its purpose. */
 interface PendingSnapshot {
   readonly writer: SnapshotWriter
@@ -94,6 +97,8 @@ export class Store {
   #sliced: Sliced<ChangeBatch | undefined> | undefined
   /** Whether committed entries wait for `work`, because one turn's share of keys is used up. */
   #isBehind = false
+  /** The last entry that storage held at the start. */
+  readonly #restoredIndex: number
 
   constructor(options: StoreOptions) {
     const { outbox, onSessionEvent, restored, compaction, isDurable, limitsOf } = options
@@ -107,6 +112,7 @@ export class Store {
     this.log = log
     this.#copy = copy
     this.#commitIndex = copy.last.index
+    this.#restoredIndex = log.last.index
     this.#storedSnapshotBytes = snapshotBytes
     this.persistence = new Persistence(outbox, this.log.last.index)
     this.#snapshotStorage = new SnapshotStorage(this.persistence, restored)
@@ -149,10 +155,15 @@ export class Store {
     return true
   }
 
-  /** Applies committed entries until one event-loop iteration's share of keys is deleted. */
+  /**
+   * Applies committed entries until one event-loop iteration's share of keys is deleted, or its share
+   * of the restored entries. New entries have no such limit, or a busy peer could fall behind for good.
+   */
   #applyCommitted(): void {
     const share = this.#compaction.deletedKeysPerTurn ?? deletedKeysPerTurn
-    for (let left = share; this.appliedIndex < this.#commitIndex && left >= 0; ) {
+    const pauseAt = this.appliedIndex + restoredEntriesPerTurn
+    const last = Math.min(this.#commitIndex, pauseAt < this.#restoredIndex ? pauseAt : Infinity)
+    for (let left = share; this.appliedIndex < last && left >= 0; ) {
       const entry = this.log.entry(this.appliedIndex + 1) as Entry
       const count = this.#sliced === undefined ? this.#copy.countImplied(entry) : share + 1
       left -= count

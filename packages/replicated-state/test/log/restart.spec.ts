@@ -12,13 +12,13 @@ const opening: Entry = {
 }
 
 /** Entries 3 to 22, of revisions 1 to 20. */
-function operations(valueBytes = 1): Entry[] {
-  return Array.from({ length: 20 }, (_, i) => ({
+function operations(valueBytes = 1, length = 20): Entry[] {
+  return Array.from({ length }, (_, i) => ({
     type: 'operation',
     term: 1,
     session: 2,
     sequence: i + 1,
-    acknowledged: 0,
+    acknowledged: i,
     operation: { type: 'set', path: `/k${i}`, value: new Uint8Array(valueBytes) },
   }))
 }
@@ -103,6 +103,16 @@ describe('a restart', () => {
       each.type === 'applied' ? [each.batch.revision] : [],
     )
     assert.deepEqual(reported, [18, 19, 20])
+  })
+
+  it('applies many of those over several turns, but as many new entries at once', () => {
+    const before = following(() => 1, operations(1, 2_000))
+    const bench = restarted(before, 4_096)
+    bench.follow('b', 1)
+    for (const each of [before, bench]) each.append('b', 2_002, 1, [], 2_002)
+    assert.deepEqual([before.state.appliedIndex, bench.state.appliedIndex], [2_002, 513])
+    for (let turn = 0; turn < 3; turn++) bench.step({ type: 'tick' }, 1)
+    assert.deepEqual(bench.state.digest(), before.state.digest())
   })
 
   it('emits fewer of them when they are large', () => {
