@@ -2,9 +2,8 @@
 import { type AbortOptions, QuorateError } from '@quorate/peer'
 import { maxTimerMs, withoutStack } from '@quorate/peer/stateless'
 import { checkOptions, type RecipePeer, requireWhole } from '../arguments.ts'
-import { type EitherSignal, eitherSignal } from '../waiting/either-signal.ts'
-import { untilSlice } from '../waiting/time-slices.ts'
 import { admissionOf } from './overload/admission.ts'
+import { WaitTimer } from './overload/wait-timer.ts'
 import type { QueueEntry } from './queue-entry.ts'
 
 export interface WaitLimit extends AbortOptions {
@@ -51,27 +50,11 @@ export function checkLimits(options: Limits, names: readonly LimitName[]): void 
   }
 }
 
-/** Returns the signal of a wait. It aborts with the caller's signal, or after `waitMs`. */
-export function limitWait(
-  resource: Resource,
-  options: Limits,
-  waitMs: number,
-): EitherSignal & { readonly stopTimer: () => void } {
-  const { time } = resource.peer.jobs
-  const limit = new AbortController()
-  const expire = () => limit.abort(withoutStack(() => waitTimeoutError(resource, waitMs)))
-  // All calls of a burst expire together.
-  const timer = time.setTimeout(() => untilSlice(time)?.then(expire) ?? expire(), waitMs)
-  const either = eitherSignal(options.signal, limit.signal)
-  const stopTimer = () => time.clearTimeout(timer)
-  return {
-    signal: either.signal,
-    stopTimer,
-    release() {
-      stopTimer()
-      either.release()
-    },
-  }
+/** Starts the timer of `waitMs`, if the call has one. */
+export function limitWait(resource: Resource, { waitMs }: WaitLimit): WaitTimer | undefined {
+  if (waitMs === undefined) return undefined
+  const error = () => withoutStack(() => waitTimeoutError(resource, waitMs))
+  return new WaitTimer(resource.peer.jobs.time, waitMs, error)
 }
 
 function waitTimeoutError(resource: Resource, waitMs: number): QuorateError {

@@ -1,6 +1,6 @@
 /** The folders in which the caller of a lock queues: one for each name, or two for a long name. */
 import { requireRule } from '@quorate/peer/stateless'
-import type { RecipeState } from '../arguments.ts'
+import { checkName, type RecipeState } from '../arguments.ts'
 import { isRefusal } from '../keys/outcomes.ts'
 import { longestKey, recipePath, shortPath } from '../names/recipe-keys.ts'
 import type { Folders } from './wait-queue.ts'
@@ -15,11 +15,14 @@ export function lockFolders(state: RecipeState, names: readonly string[]): Folde
   const distinct = new Set(names)
   const rule = `at most limits.transactionSteps, which is never above ${maxNames} (lock fewer at once)`
   requireRule('names.length', distinct.size, distinct.size <= maxNames, rule)
-  const paths = [...distinct].map((name) => ({
-    own: recipePath('locks', name),
-    short: shortPath('locks', name),
-  }))
+  for (const name of distinct) checkName(name)
+  let paths: { readonly own: string; readonly short: string | undefined }[] | undefined
   return async (signal) => {
+    // A call that is refused under overload never gets here.
+    paths ??= [...distinct].map((name) => ({
+      own: recipePath('locks', name),
+      short: shortPath('locks', name),
+    }))
     // A peer knows the cluster's limit only once it has joined.
     if (paths.some(({ short }) => short !== undefined)) await state.sync({ signal })
     return paths.flatMap(({ own, short }) => {

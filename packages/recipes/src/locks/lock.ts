@@ -102,7 +102,7 @@ export function lock(
   const waitQueue = new WaitQueue(peer, lockFolders(peer.state, names), rule)
   const labels = names.map((one) => `lock ${JSON.stringify(one)}`)
   const resource = { peer, name: names.join(', '), labels }
-  return { ...acquirable(resource, waitQueue, 'lock'), ...queued(waitQueue) }
+  return Object.assign(acquirable(resource, waitQueue, 'lock'), queued(waitQueue))
 }
 
 export function acquirable(
@@ -125,10 +125,10 @@ export function acquirable(
   const tryAcquire = (wait: Wait) => waitQueue.tryAcquire(mode, wait)
   const within = async <Taken>(options: WaitLimit, take: (wait: Wait) => Promise<Taken>) => {
     checkLimits(options, ['waitMs'])
-    const { waitMs } = options
-    const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
-    const { signal } = limited ?? options
-    return await take({ signal, waitMs, mayGiveUp: signal !== undefined }).finally(limited?.release)
+    const { signal, waitMs } = options
+    const timer = limitWait(resource, options)
+    const mayGiveUp = (signal ?? timer) !== undefined
+    return await take({ signal, waitMs, timer, mayGiveUp }).finally(() => timer?.release())
   }
   // Each call starts with this, so that a refusal costs next to nothing.
   const refusal = (options: WaitLimit) => admissionOf(named.peer).refusal(options)

@@ -71,23 +71,23 @@ async function runAsJob<Result>(
   const jobs = resource.peer.jobs
   const refusal = refusalOf(jobs)
   const { waitMs } = options
-  const limited = waitMs === undefined ? undefined : limitWait(resource, options, waitMs)
-  const ofCaller = (limited ?? options).signal
-  const mayGiveUp = ofCaller !== undefined
+  const timer = limitWait(resource, options)
+  const ofCaller = () => timer?.with(options.signal) ?? options.signal
+  const mayGiveUp = (options.signal ?? timer) !== undefined
   const end = refusal.aborted ? undefined : jobs.begin(labelOf(resource))
-  const { signal, release } = eitherSignal(ofCaller, refusal)
+  const { signal, release } = eitherSignal(options.signal, refusal)
   try {
-    if (refusal.aborted) await refuseIfStopped(resource.peer, ofCaller)
+    if (refusal.aborted) await refuseIfStopped(resource.peer, ofCaller())
     refusal.throwIfAborted()
     for (;;) {
-      const held = await take({ signal, waitMs, mayGiveUp, cutOff: jobs.drainDeadline })
+      const held = await take({ signal, waitMs, timer, mayGiveUp, cutOff: jobs.drainDeadline })
       if (held === undefined) return undefined
       try {
         refusal.throwIfAborted()
         // A process that was paused right after the grant may have lost it already.
         progress.hasBegun = held.isHeld
         if (!progress.hasBegun) continue
-        limited?.stopTimer()
+        timer?.stop()
         return await callHolder(run, held)
       } finally {
         await settleRelease(resource.peer, held.release())
@@ -98,11 +98,11 @@ async function runAsJob<Result>(
     // An uncaught error would end the process under the functions that the stop waits for.
     const isStopping = isRefusal(error, 'ERR_QUORATE_STOPPED') && error === refusal.reason
     if (isStopping && !progress.hasBegun && jobs.enclosing().length === 0)
-      await endOfPeer(resource.peer, ofCaller)
+      await endOfPeer(resource.peer, ofCaller())
     throw error
   } finally {
     release()
-    limited?.release()
+    timer?.release()
     end?.()
   }
 }

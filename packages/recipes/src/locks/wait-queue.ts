@@ -80,11 +80,13 @@ export class WaitQueue {
     return waitChannels.tracePromise(() => this.#acquire(mode, wait), context)
   }
 
-  async #acquire(mode: string, { signal, waitMs, mayGiveUp, cutOff }: Wait): Promise<Held> {
+  async #acquire(mode: string, wait: Wait): Promise<Held> {
     const peer = this.#peer
-    const waiting = { signal, waitMs, mayGiveUp, askedAt: peer.jobs.time.dateNow() }
-    const onQueued = await admissionOf(peer).enter(waiting)
+    const asked = { ...wait, askedAt: peer.jobs.time.dateNow() }
+    const onQueued = await admissionOf(peer).enter(asked)
     try {
+      const signal = wait.timer?.with(wait.signal) ?? wait.signal
+      const waiting = { ...asked, signal }
       const folders = await this.#folders(signal)
       this.#awaitedFolders = folders
       signal?.throwIfAborted()
@@ -94,7 +96,7 @@ export class WaitQueue {
       )
       if (line.isBacklogged) onQueued()
       const ticket = await granted
-      const held = new Held(peer, ticket, cutOff)
+      const held = new Held(peer, ticket, wait.cutOff)
       recordGrant(peer, ticket, held, waiting.askedAt)
       return held
     } finally {
@@ -130,10 +132,11 @@ export class WaitQueue {
 
   /** Returns undefined, and leaves no key, if another contender blocks this one. */
   async tryAcquire(mode: string, wait: Wait): Promise<Held | undefined> {
-    const { signal, cutOff } = wait
+    const { timer, cutOff } = wait
     const { time } = this.#peer.jobs
     const leave = await admissionOf(this.#peer).enter({ ...wait, askedAt: time.dateNow() })
     try {
+      const signal = timer?.with(wait.signal) ?? wait.signal
       const call = { folders: await this.#folders(signal), mode, signal }
       await this.#peer.state.sync({ signal })
       // This check usually settles it without a write.

@@ -89,29 +89,37 @@ export class Admission {
 
   /**
    * Resolves when the call may create its ticket. Call the result, once or more, when it has or needs
-   * none. Rejects with the reason of the call's signal.
+   * none. Rejects with the reason of the call's signal, or with the error of its timer.
    */
   enter(call: WaitingCall): Promise<() => void> {
-    const { signal } = call
+    const { signal, timer } = call
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted()
+      if (timer?.error !== undefined) throw timer.error
       if (this.#hasSlot) return resolve(this.#takeSlot(call))
-      const admit = () => {
-        // The listener below still rejects the call, on time.
-        if (signal?.aborted || this.#isTooLate(call)) return void this.#onGivenUp(call)
+      const stopListening = () => {
         ignoreSignal?.()
+        if (timer !== undefined) timer.onExpired = undefined
+      }
+      const admit = () => {
+        // The listeners below still reject the call, on time.
+        if (signal?.aborted) return void this.#onGivenUp(call)
+        // Thousands can be too late at once, so this skips the costly check of the quorum.
+        if (this.#isTooLate(call)) return void this.#onTimeout(call)
+        stopListening()
         resolve(this.#takeSlot(call))
+      }
+      const giveUp = (reason: unknown) => {
+        stopListening()
+        if (this.#waiting.delete(admit)) this.#onGivenUp(call)
+        // An iterator that rests keeps each former table of its set, and so the deleted calls.
+        this.#oldest = this.#waiting.values()
+        reject(reason)
       }
       this.#waiting.add(admit)
       const ignoreSignal =
-        signal &&
-        onAbort(signal, async () => {
-          await paceAbort(signal)
-          if (this.#waiting.delete(admit)) this.#onGivenUp(call)
-          // An iterator that rests keeps each former table of its set, and so the deleted calls.
-          this.#oldest = this.#waiting.values()
-          reject(signal.reason)
-        })
+        signal && onAbort(signal, () => void paceAbort(signal).then(() => giveUp(signal.reason)))
+      if (timer !== undefined) timer.onExpired = () => giveUp(signal?.reason ?? timer.error)
     })
   }
 
@@ -132,7 +140,7 @@ export class Admission {
       if (hasLeft) return
       hasLeft = true
       this.#admitted--
-      if (!call.signal?.aborted) this.#onServed(call)
+      if (!call.signal?.aborted && call.timer?.error === undefined) this.#onServed(call)
       // The abandoned ticket still takes its time in the log.
       else if (this.#onGivenUp(call)) this.#slots = Math.max(minLimit, this.#slots - 1)
       while (this.#hasSlot && this.#waiting.size > 0) {
@@ -156,10 +164,14 @@ export class Admission {
    * early in `waitMs`, or by a signal that many calls share.
    */
   #onGivenUp(call: WaitingCall): boolean {
-    const { mayGiveUp, signal, waitMs, askedAt } = call
+    const { mayGiveUp, signal, waitMs } = call
     const isTimeout =
       waitMs === undefined ? signal !== this.#last.signal : hasUsed(call, 1 / 2, this.#now)
     if (!mayGiveUp || !isTimeout || !this.#peer.quorum.isAvailable) return false
+    return this.#onTimeout(call)
+  }
+
+  #onTimeout({ signal, waitMs, askedAt }: WaitingCall): boolean {
     this.#noteStrain()
     this.#last = { signal, waitMs, patienceMs: waitMs ?? this.#now - askedAt }
     this.#strain = Math.min(this.#strain + 1, 2 * strainOfOverload)

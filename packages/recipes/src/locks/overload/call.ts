@@ -1,8 +1,11 @@
+import type { WaitTimer } from './wait-timer.ts'
+
 /** What the defences against overload know about a call that waits for a resource. */
 export interface WaitingCall {
-  /** Aborts when the call gives up, also for a drain. */
+  /** Aborts when the call gives up, also for a drain. Until its admission, only `timer` shows a timeout. */
   readonly signal: AbortSignal | undefined
   readonly waitMs?: number | undefined
+  readonly timer?: WaitTimer | undefined
   /** Whether the application passed `waitMs` or a signal. */
   readonly mayGiveUp?: boolean | undefined
   /** By the wall clock of `peer.jobs`. */
