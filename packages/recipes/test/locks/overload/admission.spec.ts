@@ -31,6 +31,21 @@ describe('a peer with too many lock calls', function () {
     assert.deepEqual(peer.state.local.children('/recipes').names, [])
   })
 
+  it('makes no signal for such a call', async () => {
+    const original = AbortController
+    let made = 0
+    globalThis.AbortController = class extends original {
+      number = ++made
+    }
+    try {
+      const calls = times(10_000, () => fresh().run(assert.fail, { waitMs: 15 }))
+      await load.done(Promise.allSettled(calls))
+    } finally {
+      globalThis.AbortController = original
+    }
+    assert.ok(made < 5_000, `${made} signals`)
+  })
+
   it('lets a release overtake the waiting calls, but not an earlier write', async () => {
     const held = await load.done(lock(peer, 'held').acquire())
     let served = 0
