@@ -172,6 +172,18 @@ describe('failed items', function () {
     assert.equal(state.cursor.revision - before, 3)
   })
 
+  it('end a claim in one write, even if starting its handlers takes a while', async () => {
+    await using q = await Queues.start({ size: 1 })
+    await putAll(q, numbers(20))
+    const { state } = q.peer(0)
+    const before = state.cursor.revision
+    const blockFor = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
+    const worker = q.at(0).process(() => blockFor(3), { concurrency: 20 })
+    await q.untilCounts({ waiting: 0, active: 0 })
+    assert.equal(state.cursor.revision - before, 2)
+    await worker.stop()
+  })
+
   it('keepFailed needs a valid limit', async () => {
     await using q = await Queues.start({ size: 1 })
     for (const keepFailed of [100, true, null, {}, { age: 5 }, { count: -1 }, { ms: '5' }]) {

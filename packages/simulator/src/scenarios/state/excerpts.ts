@@ -24,7 +24,7 @@ export const excerptOfLock: Scenario = {
     script.done(script.lock(command, `${folder}/2`))
     script.check(tickets() === '1,2', 'it sees the holder before its own ticket')
     script.crash(leader)
-    script.failover(leader)
+    script.failover(leader, 3_000)
     leader.start()
     script.done(script.lock(writer, `${folder}/3`), 3_000)
     script.until('it sees the next ticket', () => tickets() === '1,2,3', 3_000)
