@@ -3,8 +3,8 @@
  * both ends see the same addresses and ports. A FIN on the drained line with a reset on the other is
  * the signature of the holder's end. A firewall or proxy cannot tell the lines apart, and ends both
  * alike. After anything but the signature the voter drops the pair, and the holder asks again.
- * Two such devices can each end one idle line, so the signature counts only once the voter's link to
- * the holder has closed too.
+ * Two such devices can each end one idle line, so the signature counts only once the holder's side
+ * has closed the voter's link too.
  *
  * A holder can ask for a trial of the path: it resets a third connection, and the voter accepts the pair
  * only if that reset arrives. The trial has its own token, so its end is never part of a signature.
@@ -58,8 +58,10 @@ interface Pair {
   confirmed?: LifelinePair
   /** The line that has ended as the signature demands. */
   ended?: string
-  /** Whether both have, while the link is still open. */
+  /** Whether both have. */
   isSigned?: boolean
+  /** Whether the other side has closed the latest link to the holder. */
+  isLinkEnded?: boolean
 }
 
 export interface WatcherOptions extends ClusterParts {
@@ -94,7 +96,8 @@ export class LifelineWatcher implements Component {
     if (input.type === 'lifeline') this.#onLine(input, now)
     else if (input.type === 'resumed') this.#blindUntil = now + minStallMs
     else if (input.type === 'moved') this.#dropAll()
-    else if (input.type === 'link-closed') this.#onLinkClosed(input, now)
+    else if (input.type === 'link-opened') this.#onLink(input.peer, false, now)
+    else if (input.type === 'link-closed') this.#onLink(input.peer, input.by === 'remote', now)
   }
 
   onMessage(from: PeerId, inbound: Inbound, now: Instant): void {
@@ -223,15 +226,17 @@ export class LifelineWatcher implements Component {
       pair.ended = line
       return void this.#expiries.set(pair, now + signatureMs)
     }
-    if (!this.#parts.connections.isDirect(pair.peer)) return this.#report(pair, now)
+    if (pair.isLinkEnded === true) return this.#report(pair, now)
     pair.isSigned = true
     this.#expiries.set(pair, now + linkMs)
   }
 
-  #onLinkClosed({ peer, by }: Extract<ClusterInput, { type: 'link-closed' }>, now: Instant): void {
+  #onLink(peer: PeerId, isEnded: boolean, now: Instant): void {
     const pair = this.#byPeer.get(peer)
-    if (pair?.isSigned !== true) return
-    if (by === 'remote' && this.#isInTime(pair, now)) this.#report(pair, now)
+    if (pair === undefined) return
+    pair.isLinkEnded = isEnded
+    if (pair.isSigned !== true) return
+    if (isEnded && this.#isInTime(pair, now)) this.#report(pair, now)
     else this.#drop(pair)
   }
 

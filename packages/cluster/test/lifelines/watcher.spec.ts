@@ -15,7 +15,7 @@ function voter() {
       membership: { get: () => facts },
       context: { push },
       connections: {
-        isDirect: () => facts.isLinked !== false,
+        isDirect: () => true,
         links: { latestBootOf: () => facts.boot },
         sendAdmin: (_, { lifelineVerdict }) => verdicts.push(lifelineVerdict),
         sendAdminDirectly() {},
@@ -28,19 +28,21 @@ function voter() {
   const tell = (message, from = 'b') => watcher.onMessage(from, { type: 'admin', message }, 0)
   const line = (line, event, now = 0) =>
     watcher.onInput({ type: 'lifeline', token: 't1', line, event }, now)
+  const link = (type, by?, now = 0) => watcher.onInput({ type, peer: 'b', by }, now)
+  /** The link has ended by then, as it does with a process. */
   const open = (from = 'b', names = { drained: 'drained', unread: 'unread' }) => {
     tell({ askLifelines: { number: 1 } })
     watcher.work(0)
     line('drained', 'accepted')
     line('unread', 'accepted')
     tell({ lifelinePair: { token: 't1', nonce: 'n', ...names } }, from)
-    facts.isLinked = false
+    link('link-closed', 'remote')
   }
   const sign = (apartMs = 0) => {
     line('drained', 'closed')
     line('unread', 'reset', apartMs)
   }
-  return { watcher, facts, verdicts, tell, line, open, sign }
+  return { watcher, facts, verdicts, tell, line, link, open, sign }
 }
 
 describe("a voter's watch of lifelines", () => {
@@ -74,6 +76,12 @@ describe("a voter's watch of lifelines", () => {
       Object.assign(facts, { address: '10.0.0.9:1' }),
       sign(),
     ],
+    'after the voter has closed its link itself': ({ open, sign, link }) => [
+      open(),
+      link('link-opened'),
+      link('link-closed', 'local'),
+      sign(),
+    ],
     'after a suspension': ({ open, sign, watcher }) => [
       open(),
       watcher.onInput({ type: 'resumed' }, 0),
@@ -98,12 +106,12 @@ describe("a voter's watch of lifelines", () => {
     ['local', 0, []],
   ]) {
     it(`waits for an open link, and finds ${ended.length > 0 ? 'evidence' : 'none'} in a ${by} close after ${afterMs} ms`, () => {
-      const { watcher, facts, open, sign } = voter()
+      const { link, facts, open, sign } = voter()
       open()
-      facts.isLinked = true
+      link('link-opened')
       sign()
       assert.deepEqual(facts.ended, [])
-      watcher.onInput({ type: 'link-closed', peer: 'b', by }, afterMs)
+      link('link-closed', by, afterMs)
       assert.deepEqual([facts.ended, facts.watched.size], [ended, 0])
     })
   }
@@ -132,7 +140,7 @@ describe("a voter's trial of a path", () => {
     const bench = voter()
     bench.tell({ askLifelines: { number: 1, wantsTrial: true } })
     bench.watcher.work(0)
-    bench.facts.isLinked = false
+    bench.link('link-closed', 'remote')
     for (const name of ['drained', 'unread']) bench.line(name, 'accepted')
     const confirm = (unread = 'unread') =>
       bench.tell({ lifelinePair: { token: 't1', nonce: 'n', drained: 'drained', unread } })

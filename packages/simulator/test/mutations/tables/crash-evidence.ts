@@ -153,7 +153,7 @@ export const evidenceMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'cluster/src/lifelines/watcher.ts',
-        find: 'if (!this.#parts.connections.isDirect(pair.peer))',
+        find: 'if (pair.isLinkEnded === true)',
         replace: 'if (true)',
       },
     ],
