@@ -147,8 +147,12 @@ export class DeadMajority implements Component {
     } else this.#read(now)
   }
 
+  #hasVote(peer: PeerId): boolean {
+    return this.#voters.includes(peer) || this.#formerVoters.includes(peer)
+  }
+
   #forgetIfGone(peer: PeerId): void {
-    if (this.#voters.includes(peer) || this.#formerVoters.includes(peer)) return
+    if (this.#hasVote(peer)) return
     const member = this.#parts.membership.get(peer)
     if (member === undefined || isGone(member)) this.#tracked.delete(peer)
   }
@@ -177,12 +181,14 @@ export class DeadMajority implements Component {
   #onReading({ startedAt, addresses }: ListReading): void {
     this.#readAt = startedAt
     this.#hasUnread = false
-    for (const tracked of this.#tracked.values()) {
+    for (const [peer, tracked] of this.#tracked) {
       if (tracked.entry === 'none') continue
       // An earlier reading may lack the voter, or show an earlier process at its address.
       if (startedAt < tracked.knownAt) this.#hasUnread = true
       else if (addresses.includes(tracked.address)) tracked.entry = 'listed'
-      else tracked.entry = tracked.entry === 'unread' ? 'none' : 'removed'
+      else if (tracked.entry === 'unread') tracked.entry = 'none'
+      // A learner answers no heartbeat that could disprove a skipped entry.
+      else if (this.#hasVote(peer)) tracked.entry = 'removed'
     }
   }
 
