@@ -98,7 +98,7 @@ export class Store {
   /** Whether committed entries wait for `work`, because one turn's share of keys is used up. */
   #isBehind = false
   /** The last entry that storage held at the start. */
-  readonly #restoredIndex: number
+  #restoredIndex: number
 
   constructor(options: StoreOptions) {
     const { outbox, onSessionEvent, restored, compaction, isDurable, limitsOf } = options
@@ -348,6 +348,7 @@ export class Store {
 
   /** Discards the log and the state. Durable storage keeps a copy of what it holds. */
   clear(): void {
+    this.#restoredIndex = 0
     const wasResuming = this.#pendingSnapshot?.purpose === 'resume'
     const cluster = this.log.configuration?.foundingId
     if (this.#isDurable && cluster !== undefined) {
