@@ -10,15 +10,14 @@ const raceMs = 200
 
 /** Returns the sabotaged peer for a recipe. A double barrier is sabotaged by its count instead. */
 export function sabotaged(peer: Peer, recipe: Recipe): Peer {
-  return withState(peer, (state) => changes[recipe](state))
+  return recipe === 'queue' ? withLostCompletions(peer) : withState(peer, changes[recipe])
 }
 
-const changes: Readonly<Record<Recipe, (state: State) => object>> = {
+const changes: Readonly<Record<Exclude<Recipe, 'queue'>, (state: State) => object>> = {
   election: withOnlyLastName,
   'read-write': withOnlyLastName,
   semaphore: withOnlyLastName,
   'double-barrier': () => ({}),
-  queue: (state) => racing(state, (path) => path.includes('/taken/') && !path.includes('/by-')),
   counter: (state) => ({
     tryAdd: async (path: string, delta: bigint, { signal }: { signal?: AbortSignal }) => {
       const key = await state.get(path, { signal })
@@ -28,7 +27,7 @@ const changes: Readonly<Record<Recipe, (state: State) => object>> = {
       return { sum, revision }
     },
   }),
-  config: (state) => racing(state),
+  config: racing,
   barrier: (state) => ({
     local: overlaid(state.local, { get: (path: string) => state.local.get(path) ?? { path } }),
   }),
@@ -38,6 +37,19 @@ const changes: Readonly<Record<Recipe, (state: State) => object>> = {
   }),
   scheduler: withLostRecords,
   shards: withPrivateShardKeys,
+}
+
+/** Returns every other completed item to its queue. */
+function withLostCompletions(peer: Peer): Peer {
+  const { jobs } = peer
+  let completions = 0
+  const lose = (ending) =>
+    ending.type === 'complete' && ++completions % 2 === 0 ? { ...ending, type: 'release' } : ending
+  const submit = (path, action, options) => {
+    const sent = action.type === 'work' ? { ...action, endings: action.endings.map(lose) } : action
+    return jobs.queues.submit(path, sent, options)
+  }
+  return overlaid(peer, { jobs: overlaid(jobs, { queues: { ...jobs.queues, submit } }) })
 }
 
 /** Drops every fifth write of a schedule's record, so that its occurrence falls due again. */
@@ -54,11 +66,11 @@ function withLostRecords(state: State): object {
 }
 
 /**
- * Skips the checks of the chosen paths, so that a write overwrites a change since its read. That
+ * Skips the checks of a transaction, so that a write overwrites a change since its read. That
  * shows only if two processes race. So a write that skipped a check is delayed, and the processes
  * take no turns: once they do, they may never race again.
  */
-function racing(state: State, isSkipped = (_path: string) => true): object {
+function racing(state: State): object {
   return {
     create: async (...call: Parameters<State['create']>) => {
       if (call[0].startsWith('/recipes/turns/')) throw new Error('the sabotage refuses a turn')
@@ -67,9 +79,8 @@ function racing(state: State, isSkipped = (_path: string) => true): object {
     transaction: () => {
       const real = state.transaction()
       let hasSkipped = false
-      const check = (...call: Parameters<typeof real.check>) => {
-        if (isSkipped(call[0])) hasSkipped = true
-        else real.check(...call)
+      const check = () => {
+        hasSkipped = true
       }
       const commit = async (...call: Parameters<typeof real.commit>) => {
         if (hasSkipped) await delay(raceMs)
