@@ -22,9 +22,11 @@ let last: Promise<void> | undefined
 /**
  * Resolves when the caller may go on: in this iteration, unless its slice is used up. Check what may
  * have changed afterwards. Peers on a test cluster's `time` never wait, because a skip could not tell.
+ * A caller that `hasWorkedLong` starts the timing at once.
  */
-export function untilSlice(time: RealTime): Promise<void> | undefined {
+export function untilSlice(time: RealTime, hasWorkedLong = false): Promise<void> | undefined {
   if (time !== realTime && !Object.hasOwn(time, realTimeKey)) return undefined
+  if (hasWorkedLong) callers = untimedCallers
   const turn = (last ?? Promise.resolve()).then(admit)
   last = turn
   // With async hooks, a promise retains the stores of the request that made it.

@@ -373,7 +373,7 @@ export class QueueConsumer {
       let [key, since] = [this.key, realTime.performanceNow()]
       for (const number of claimed) {
         if (realTime.performanceNow() - since > maxStartingMs) {
-          await untilSlice(peer.jobs.time)
+          await untilSlice(peer.jobs.time, true)
           ;[key, since] = [this.key, realTime.performanceNow()]
         }
         const item = itemOf(number)
