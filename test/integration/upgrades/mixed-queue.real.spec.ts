@@ -167,6 +167,8 @@ describe('a queue with peers of 0.10.0', function () {
     const options = { ...optionsOf(), bootstrap: { expect: 3 } }
     const [put, handled, tokens] = [[], [], []]
     const running = new Set()
+    /** A worker that stops gives back the items that it has just claimed, so later ones can overtake them. */
+    const [unhandled, mayBeGivenBack] = [new Set(), new Set()]
 
     async function startReplica(code, name) {
       const storage = { directory: join(folder, name) }
@@ -178,6 +180,7 @@ describe('a queue with peers of 0.10.0', function () {
       const worker = jobs.process(
         ({ value, attempt, fencingToken }) => {
           if (value.endsWith('7') && attempt === 1) throw new Error('once')
+          unhandled.delete(value)
           handled.push({ value, attempt, by: producer })
           tokens.push([code, fencingToken])
         },
@@ -186,6 +189,7 @@ describe('a queue with peers of 0.10.0', function () {
       let [count, isPutting] = [0, true]
       const putOne = async () => {
         const value = `${producer} ${count++}`
+        unhandled.add(value)
         const delay = value.endsWith('9') && { delayMs: 200 }
         await jobs.put(value, { ...(count % 2 && { id: value, ifExists: 'fail' }), ...delay })
         put.push(value)
@@ -199,7 +203,10 @@ describe('a queue with peers of 0.10.0', function () {
       }
       const stop = async () => {
         await stopPutting()
+        const before = handled.length
         await worker.stop()
+        for (const value of unhandled) mayBeGivenBack.add(value)
+        for (const { value } of handled.slice(before)) mayBeGivenBack.add(value)
         await peer.stop()
       }
       return { name, jobs, stopPutting, stop }
@@ -231,7 +238,8 @@ describe('a queue with peers of 0.10.0', function () {
     }
     assert.deepEqual(handled.map(({ value }) => value).sort(), put.sort())
     for (const { value, attempt } of handled) assert.equal(attempt, value.endsWith('7') ? 2 : 1)
-    const prompt = handled.filter(({ value }) => !/[79]$/.test(value))
+    const prompt = handled.filter(({ value }) => !/[79]$/.test(value) && !mayBeGivenBack.has(value))
+    assert.ok(prompt.length > handled.length / 2)
     const pairOf = ({ value, by }) => `${value.split(' ')[0]} ${by}`
     for (const items of Map.groupBy(prompt, pairOf).values()) {
       const numbers = items.map(({ value }) => Number(value.split(' ')[1]))

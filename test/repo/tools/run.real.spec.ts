@@ -79,7 +79,7 @@ describe('npm run bench', function () {
   it('lists the names if the name is unknown', () => {
     const { status, stderr } = bench('founding')
     assert.equal(status, 2)
-    assert.match(stderr, /no benchmark "founding".*compare, bootstrap, express, failover/)
+    assert.match(stderr, /no benchmark "founding".*compare, bootstrap, breadth, express/)
   })
 
   it('passes the arguments after the name to that benchmark', () => {
