@@ -38,9 +38,10 @@ export function appliesTo(a: Contender, b: Contender, circumstances: Circumstanc
   const { kept, chosenAtMs, known } = circumstances
   const [chosen, other] = a.cluster?.id === kept ? [a, b] : [b, a]
   if (kept === undefined || chosen.cluster?.id !== kept) return false
-  if (other.firstEpoch !== chosen.firstEpoch || !isNewer(other.cluster, chosen.cluster)) return true
+  const epoch = other.cluster?.epoch ?? 0
+  if (other.firstEpoch !== chosen.firstEpoch || epoch <= chosen.cluster.epoch) return true
   // A kept replica may not have polled the loser yet, and a known loser may have raised its epoch.
-  return (other.cluster?.epoch ?? 0) <= chosenAtMs || known.includes(other.cluster?.id)
+  return epoch <= chosenAtMs || known.includes(other.cluster?.id)
 }
 
 /** Whether the cluster of `a` wins against that of `b`, and why. Both sides get the same result. */

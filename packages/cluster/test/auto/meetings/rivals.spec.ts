@@ -96,6 +96,12 @@ describe('when two clusters meet', () => {
     assert.deepEqual(both(old, recovery(wallMs), { ...choice, known: ['new'] }), ['stays', 'joins'])
   })
 
+  it("an operator's choice holds between equal epochs, even for an observer that knew neither cluster", () => {
+    const choice = { kept: 'kept', isReplica: false, chosenAtMs: 0 }
+    for (const id of ['a', 'z'])
+      assert.deepEqual(both(cluster('kept', 1), cluster(id, 1), choice), ['stays', 'joins'])
+  })
+
   it('an observer follows the cluster that works, once its own has stopped', () => {
     const observer = { isReplica: false }
     assert.equal(reaction(old, cluster('new', minuteAgo), observer), 'stays')
