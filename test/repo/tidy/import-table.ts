@@ -95,6 +95,7 @@ export const runtimeLayers: readonly string[] = [
   'socket-ports.ts',
   'open-socket-ports.ts',
   'open-ports.ts',
+  'without-network.ts',
   'index.ts',
 ]
 
