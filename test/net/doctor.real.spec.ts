@@ -46,7 +46,8 @@ onTcpAlone('quorate doctor behind firewalls', 'QUIC itself uses datagrams', func
     const outcome = await doctor('--timeout', '5s')
     const { code, problems, unchecked } = outcome
     const gap = unchecked.find(({ reason }) => reason.startsWith('host1, host2, host3: no answer'))
-    const checks = ['quorum', 'clocks', 'udp', 'tcp', 'versions', 'keys']
+    // Gossip shows the releases.
+    const checks = ['quorum', 'clocks', 'udp', 'tcp', 'keys']
     assert.deepEqual(gap?.checks, checks, JSON.stringify(outcome))
     assert.deepEqual([code, problems], [8, []])
   })
