@@ -19,7 +19,8 @@ describe('examples/cron-job', function () {
     assert.deepEqual(reportsOf(other), [])
     first.signal('SIGKILL')
     await other.prints('report for')
-    const reports = replicas.flatMap(reportsOf)
+    // The kill may have cut the last run off before it was recorded, and then it is repeated.
+    const reports = [...reportsOf(first).slice(0, -1), ...reportsOf(other)]
     assert.deepEqual([...new Set(reports)], reports)
     other.signal('SIGINT')
     assert.deepEqual(await other.ends(), { code: null, signal: 'SIGINT' }, other.output)

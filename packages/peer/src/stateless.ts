@@ -33,7 +33,7 @@ export {
   type WorkAction,
 } from '@quorate/replicated-state'
 /** @internal */
-export { nextTick, syncDirectory } from '@quorate/runtime'
+export { syncDirectory } from '@quorate/runtime'
 export { checkPeer } from './arguments/check-peer.ts'
 export { checkedPath, checkOptions } from './arguments/operation-arguments.ts'
 export { given, isWhole, requireFields, requireRule } from './arguments/rules.ts'

@@ -95,7 +95,6 @@ export const runtimeLayers: readonly string[] = [
   'socket-ports.ts',
   'open-socket-ports.ts',
   'open-ports.ts',
-  'without-network.ts',
   'index.ts',
 ]
 

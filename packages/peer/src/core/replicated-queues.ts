@@ -2,7 +2,7 @@
 
 import { assert, optionError } from '@quorate/kernel'
 import type { QueueAction, Step } from '@quorate/replicated-state'
-import { queueMicrotask } from '@quorate/runtime'
+import { nextTick, queueMicrotask } from '@quorate/runtime'
 import type { AdminRequests } from '../admin/admin-requests.ts'
 import type { Features } from '../admin/features.ts'
 import type { AbortOptions } from '../arguments/operation-arguments.ts'
@@ -86,6 +86,7 @@ export function replicatedQueues(sources: QueueSources): QueuePort & { stop: () 
         : checkedTransaction(transaction)[commitWith](withSteps))
       return { ...queue, revision, keys } as QueueResult
     },
+    afterMicrotasks: () => new Promise(nextTick),
     watch: (path, listener) => {
       cluster.watches.onInstalled = onInstalled
       follow()

@@ -44,6 +44,8 @@ export interface QueuePort {
     action: QueueAction,
     options?: SubmitOptions,
   ) => Promise<QueueResult>
+  /** Resolves when no microtask is left, even under fake timers. That is still before any action is sent. */
+  readonly afterMicrotasks: () => Promise<void>
   /**
    * Calls `listener` soon after the queue has changed, once for many changes. It is also called after
    * a snapshot, and when the peer stops. Returns a function that ends the calls.

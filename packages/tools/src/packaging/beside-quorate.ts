@@ -9,8 +9,8 @@ import type { Plugin } from 'esbuild'
 /** The published name of each private specifier. */
 export const publishedNames: Readonly<Record<string, string>> = { '@quorate/peer': 'quorate' }
 
-/** The helpers use only this part of the runtime, whose entry point would bring the network stack along. */
-const runtime = join(import.meta.dirname, '../../../runtime/src/without-network.ts')
+/** The helpers use only this file of the runtime, whose entry point would bring the network stack along. */
+const syncFile = join(import.meta.dirname, '../../../runtime/src/storage/sync-file.ts')
 /** Likewise for the cluster. */
 const release = join(import.meta.dirname, '../../../cluster/src/reports/release.ts')
 
@@ -20,7 +20,7 @@ export function besideQuorate(folder: string): Plugin {
     name: 'beside-quorate',
     setup(build) {
       build.onResolve({ filter: /^@quorate\// }, ({ path }) => {
-        if (path === '@quorate/runtime') return { path: runtime }
+        if (path === '@quorate/runtime') return { path: syncFile }
         if (path === '@quorate/cluster') return { path: release }
         const name = publishedNames[path]
         return name === undefined ? undefined : { path: name, external: true }

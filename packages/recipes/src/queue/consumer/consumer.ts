@@ -11,7 +11,6 @@ import {
   type Item,
   keyOfConsumer,
   maxQueueBatch,
-  nextTick,
   type Queue,
   type QueuePort,
   type QueueResult,
@@ -389,6 +388,6 @@ export class QueueConsumer {
       this.#owner.onClaimed(dropped.flatMap((number) => itemOf(number) ?? []))
     }
     // Handlers that end without I/O then share one action, instead of two that alternate for good.
-    await new Promise<void>(nextTick)
+    await this.#port.afterMicrotasks()
   }
 }
