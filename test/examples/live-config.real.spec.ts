@@ -11,7 +11,7 @@ describe('examples/live-config', function () {
     const launch = { program: 'examples/live-config/src/main.ts', env }
     const follower = start(launch)
     await follower.prints('rate limit: 100')
-    await start(launch, 'lots').prints('rateLimit must be a whole number')
+    await start(launch, '0').prints('rateLimit must be a whole number')
     start(launch, '250')
     await follower.prints('rate limit: 250')
     assert.deepEqual(follower.output.match(/(?<=rate limit: ).+/g), ['100', '250'])
