@@ -56,7 +56,7 @@ export async function whenNative(
       const isBlocked = isCapacityError(error) || isRefusal(error, unsupported)
       if (!(isBlocked ? waits : isConflict(error) || error instanceof OperationAbandonedError))
         throw error
-      if (isBlocked) warnOnce(peer, `${path} runs no job for now: ${(error as Error).message}`)
+      if (isBlocked) warnOnce(peer, `the jobs of ${path} wait: ${(error as Error).message}`)
     }
     // After a conflict, this pause leaves the work to the other converter.
     await pauseOn(peer.jobs.time, recheckMs, signal)
