@@ -94,9 +94,13 @@ export type ElectionInput =
   | { readonly type: 'long-lease'; readonly electionTimeoutMs: number | undefined }
   /**
    * This peer is overloaded. It asks for this stickiness if it leads after a live leader has lost its
-   * lease. Without a value, the overload is over. It needs `isReconfigurable`.
+   * lease, or at once if it `expectsStalls`. Without a value, the overload is over. It needs `isReconfigurable`.
    */
-  | { readonly type: 'overload'; readonly electionTimeoutMs?: number }
+  | {
+      readonly type: 'overload'
+      readonly electionTimeoutMs?: number
+      readonly expectsStalls?: boolean
+    }
   /**
    * This peer has just stalled for at least `ms`. If only the leader keeps stalling, it gives way, provided
    * that one of `successors` is healthy. By default those are all voters.

@@ -75,6 +75,8 @@ export type ClusterCommand =
   | Extract<ElectionInput, { type: 'transfer' }>
   /** Tells the voters whether this peer is finishing its jobs, so that they do not stop before it. */
   | { readonly type: 'draining'; readonly isDraining: boolean }
+  /** The application keeps making more calls than this peer can serve. Repeat it while that lasts. */
+  | { readonly type: 'excess-calls' }
   /** Says what the application does as the leader. */
   | { readonly type: 'leader-work'; readonly status: LeaderWorkStatus }
   /** Answers the `pause-leader-work` notice with this number. */

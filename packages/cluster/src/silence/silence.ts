@@ -1,5 +1,6 @@
 /** Computes the state of this peer and of each link, and looks up their rules in the table. */
 import { type Instant, never, type PeerId } from '@quorate/kernel'
+import type { ClusterInput } from '../contract/cluster.ts'
 import { maxElectionTimeoutMs } from '../load/election-timeout.ts'
 import type { Load } from '../load/load.ts'
 import type { BaseParts } from '../routing/base-parts.ts'
@@ -20,12 +21,17 @@ interface Parts extends BaseParts {
   readonly relayOf: (peer: PeerId) => PeerId | undefined
 }
 
+/** For how long a report of excess calls counts. The stalls that they cause can delay the next report. */
+const excessCallsMs = 3_000
+
 export class Silence implements Component {
   /** When a test last found a stalled link. That counts as an outage. */
   stalledAt: Instant = never
   readonly #parts: Parts
   #now: Instant = never
   #electionTimeoutMs: number | undefined
+  #excessCallsUntil: Instant = never
+  #expectedStalls = false
   #lastLeader: PeerId | undefined
   /** Until when the latest change of leader explains a silence. */
   #changeEndsAt: Instant = never
@@ -112,11 +118,24 @@ export class Silence implements Component {
     const longMs = Math.min(timing.sessionTimeoutMs / 3, maxElectionTimeoutMs)
     // Membership misses the short stalls that fall between its timers.
     const isOverloaded = membership.isOverloaded(now) || election.isStalledByWork(now)
-    const isNeeded = isOverloaded || this.state === 'backlogged'
-    const electionTimeoutMs = isNeeded && longMs > timing.electionTimeoutMs ? longMs : undefined
-    if (electionTimeoutMs === this.#electionTimeoutMs) return
+    const canGrow = longMs > timing.electionTimeoutMs
+    // The garbage collector stalls a process in which thousands of calls wait.
+    const expectsStalls = canGrow && now < this.#excessCallsUntil
+    const isNeeded = isOverloaded || expectsStalls || this.state === 'backlogged'
+    const electionTimeoutMs = isNeeded && canGrow ? longMs : undefined
+    if (electionTimeoutMs === this.#electionTimeoutMs && expectsStalls === this.#expectedStalls)
+      return
     this.#electionTimeoutMs = electionTimeoutMs
-    context.to('election', { type: 'overload', ...(electionTimeoutMs && { electionTimeoutMs }) })
+    this.#expectedStalls = expectsStalls
+    context.to('election', {
+      type: 'overload',
+      ...(electionTimeoutMs && { electionTimeoutMs }),
+      ...(expectsStalls && { expectsStalls }),
+    })
+  }
+
+  onInput(input: ClusterInput, now: Instant): void {
+    if (input.type === 'excess-calls') this.#excessCallsUntil = now + excessCallsMs
   }
 
   /** Call this when the election has changed its leader. */

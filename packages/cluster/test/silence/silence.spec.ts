@@ -103,6 +103,15 @@ describe('the election timeout', () => {
     })
   }
 
+  it('grows at once for excess calls, until none has been reported for 3 s', () => {
+    const { at, inputs } = peerWith()
+    at(0).onInput({ type: 'excess-calls' }, 0)
+    at(2_999)
+    assert.deepEqual(inputs, [{ ...longer, expectsStalls: true }])
+    at(3_000)
+    assert.deepEqual(inputs.slice(1), [{ type: 'overload' }])
+  })
+
   it('grows while the backlog of an outage lasts', () => {
     const { at, inputs } = peerWith({ loadFactor: 2, isolation: { heardAgainAt: 0 } })
     at(2_499)

@@ -4,7 +4,8 @@
  *
  * Two facts must meet: a live leader has lost its lease, and the host reports overload. A leader was
  * alive if it speaks in a later term while its link has stayed open. A loss counts for a short time,
- * or while this leader repeats the stalls that caused it. A sick leader asks for nothing (see `Stalls`).
+ * or while this leader repeats the stalls that caused it. A host that expects stalls needs no loss.
+ * A sick leader asks for nothing (see `Stalls`).
  */
 import type { Instant, PeerId, Term } from '@quorate/kernel'
 import { type ElectionMessage, termIn } from '../message.ts'
@@ -21,6 +22,7 @@ export class LostLeases {
   readonly #stalls: Stalls
   /** The election timeout to ask for; undefined while the host reports no overload. */
   #electionTimeoutMs: number | undefined
+  #expectsStalls = false
   #leader: PeerId | undefined
   #term: Term = 0
   /** What the latest heartbeats have shown. A successor sends its own before it learns of the loss. */
@@ -33,8 +35,9 @@ export class LostLeases {
     this.#stalls = stalls
   }
 
-  onOverload(electionTimeoutMs: number | undefined): void {
+  onOverload(electionTimeoutMs: number | undefined, expectsStalls: boolean): void {
     this.#electionTimeoutMs = electionTimeoutMs
+    this.#expectsStalls = expectsStalls
   }
 
   onLeader(leader: PeerId, term: Term, now: Instant): void {
@@ -82,8 +85,8 @@ export class LostLeases {
     const wasLong = this.#isLong
     const isRepeating = this.#stalls.repeatsBaseline(now) && this.#electionTimeoutMs !== undefined
     if (isRepeating) this.#stalls.baseline.renew(now)
-    const isNeeded =
-      isRepeating || now < this.#lostAt + countedTimeouts * (this.#electionTimeoutMs ?? 0)
+    const hasLost = now < this.#lostAt + countedTimeouts * (this.#electionTimeoutMs ?? 0)
+    const isNeeded = isRepeating || hasLost || this.#expectsStalls
     this.#isLong = isNeeded && this.#stalls.healthierVoter(now) === undefined
     if (!this.#isLong) return undefined
     if (!wasLong) this.#outbox.mark('lease-lengthened')

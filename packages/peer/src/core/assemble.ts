@@ -78,6 +78,7 @@ export function assemble(
       crashMargin: (options) => crashMarginOf(cluster, options?.ignoresDisks),
       watchStalls: () => watchStalls({ clock, timing, hasEnded: () => status.hasEnded }),
       noteJob,
+      noteExcessCalls: () => host.dispatch({ type: 'excess-calls' }),
     },
   })
   const warn = (text: string, fields?: object) => announcer.warn(text, fields)

@@ -1,4 +1,4 @@
-/** What a queue's worker needs to know about crashes and stalls. */
+/** What recipes and the peer tell each other about crashes and stalls. */
 export interface JobHazards {
   /**
    * Says whether the data would survive if a job crashed its process now. `ignoresDisks` asks the same
@@ -9,6 +9,8 @@ export interface JobHazards {
   readonly watchStalls: () => StallWatch
   /** Notes a job or a worker until the result is called, for the check of SIGTERM. */
   readonly noteJob: () => (() => void) | undefined
+  /** Tells the peer to expect stalls for a few seconds, because far more calls wait than it can serve. */
+  readonly noteExcessCalls: () => void
 }
 
 /**

@@ -35,7 +35,7 @@ export function checkStalls({ peers, answered, timing }: Examination): Finding[]
 
 function grownTimeout({ peer, report }: Examined, timing: Timing): Finding[] {
   if (report?.overloadTimeoutMs === undefined) return []
-  const problem = `overload has cost a leader its lease, so ${peer.name} has raised the election timeout from ${timing.electionTimeoutMs} to ${report.overloadTimeoutMs} ms; a leader that hangs is replaced that much later`
+  const problem = `overload has made ${peer.name} raise the election timeout from ${timing.electionTimeoutMs} to ${report.overloadTimeoutMs} ms; a leader that hangs is replaced that much later`
   return [
     { peers: [peer], problem, remedy: 'give the peers more CPU, or use a slower timing preset' },
   ]

@@ -25,6 +25,9 @@ const calmMs = 1_000
 /** A caller that retries at once would otherwise block the event loop. */
 const refusalDelayMs = 10
 
+/** Calls are in excess if this many wait, and the oldest has waited this long. */
+const excess = { calls: 1_024, ms: 500 }
+
 const admissions = processWide('recipes.admissions', () => new WeakMap<object, Admission>())
 
 export function admissionOf(peer: RecipePeer): Admission {
@@ -44,6 +47,7 @@ export class Admission {
   #limit = maxCallsWaiting
   #strain = 0
   #strainedAt = 0
+  #excessAt = 0
   /** The last call that gave up, and how long it could wait. */
   #last: Omit<WaitingCall, 'askedAt'> & { patienceMs: number } = {
     signal: undefined,
@@ -143,12 +147,20 @@ export class Admission {
       if (!call.signal?.aborted && call.timer?.error === undefined) this.#onServed(call)
       // The abandoned ticket still takes its time in the log.
       else if (this.#onGivenUp(call)) this.#slots = Math.max(minLimit, this.#slots - 1)
+      if (this.#waiting.size >= excess.calls) this.#noteExcess(call)
       while (this.#hasSlot && this.#waiting.size > 0) {
         const admit = this.#oldest.next().value as () => void
         this.#waiting.delete(admit)
         admit()
       }
     }
+  }
+
+  #noteExcess({ askedAt }: WaitingCall): void {
+    const now = this.#now
+    if (now - askedAt < excess.ms || Math.abs(now - this.#excessAt) < excess.ms) return
+    this.#excessAt = now
+    this.#peer.jobs.hazards?.noteExcessCalls()
   }
 
   /** The limits return quickly while calls are served with much time to spare. */

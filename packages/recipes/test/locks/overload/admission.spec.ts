@@ -100,6 +100,27 @@ describe('a peer with too many lock calls', function () {
     assert.ok(kept < 10, `${kept} calls are kept`)
   })
 
+  it('keeps a leader that stalls while thousands of its calls wait', async () => {
+    const leader = load.peers.find(({ isLeader }) => isLeader)
+    const { process } = load.cluster.members[load.peers.indexOf(leader)].run
+    const { term } = leader.leader
+    const calls = times(8_000, (i) => lock(leader, `own-${i}`).run(() => {}))
+    await load.cluster.run(800)
+    process.pause()
+    await load.cluster.run(900)
+    process.resume()
+    await load.done(Promise.all(calls))
+    assert.deepEqual([leader.isLeader, leader.leader.term], [true, term])
+    await load.cluster.run(5_000)
+    assert.equal(leader.inspect().electionTimeoutMs, 400)
+  })
+
+  it('keeps the election timeout for a burst that is soon served', async () => {
+    const leader = load.peers.find(({ isLeader }) => isLeader)
+    await load.done(Promise.all(times(2_000, (i) => lock(leader, `own-${i}`).run(() => {}))))
+    assert.equal(leader.inspect().electionTimeoutMs, 400)
+  })
+
   it('takes an outage for no overload', async () => {
     load.cluster.isolate(load.cluster.members[load.peers.indexOf(peer)])
     await load.cluster.until('it lacks a quorum', () => !peer.quorum.isAvailable)

@@ -49,6 +49,33 @@ export const overloadedLeaderCrashes: Scenario = {
   },
 }
 
+export const excessCalls: Scenario = {
+  name: 'a leader with excess calls keeps its lease through a stall, and is replaced if it hangs',
+  run: (begin) => {
+    const script = begin()
+    script.bootstrap()
+    const leader = script.settle()
+    const others = script.peers.filter((peer) => peer !== leader)
+    const sessions = () => others.map((peer) => script.of(peer).state.session?.handle).join()
+    const [elections, before] = [script.marks('won'), sessions()]
+    const report = (peers: readonly SimulatedPeer[]) => {
+      for (const peer of peers) dispatch(script.runOf(peer), { type: 'excess-calls' })
+      script.run(300)
+    }
+    report(others)
+    script.check(script.marks('lease-lengthened') === 0, 'the calls of followers change nothing')
+    report([leader])
+    stallLeader(script)
+    script.check(script.marks('won') === elections, 'there is no election')
+    report(script.peers)
+    script.pause(leader)
+    script.failover(leader, 2_000)
+    script.run(5_000)
+    script.check(sessions() === before, 'the others keep their sessions')
+    script.conclude()
+  },
+}
+
 export const leaderFallsSick: Scenario = {
   name: 'a leader whose pauses keep growing gives way to a healthy voter',
   run: (begin) => {
