@@ -1,16 +1,16 @@
 /**
- * Runs in the main thread, and processes the worker's messages in order. A snapshot is read over
- * many event-loop iterations, and later messages wait for it.
+ * Runs in the main thread, and processes the worker's messages in order. A snapshot or a large
+ * deletion takes many event-loop iterations, and later messages wait for it.
  */
 
 import { limitsOf } from '@quorate/cluster'
-import { assert, type Clock, type Instant } from '@quorate/kernel'
-import { keysPerTurn, SnapshotReader, type StateCopy } from '@quorate/replicated-state'
+import { assert, type Clock } from '@quorate/kernel'
+import { keysPerTurn, type Sliced, SnapshotReader, type StateCopy } from '@quorate/replicated-state'
 import type { SnapshotPart, Update } from '../messages.ts'
 
 export interface EntryApplierOptions {
   readonly install: (copy: StateCopy) => void
-  readonly update: (update: Update) => void
+  readonly update: (update: Update) => Sliced<void>
   /** Acknowledges the bytes processed since the last call. */
   readonly taken: (size: number) => void
   /**
@@ -24,12 +24,12 @@ export interface EntryApplierOptions {
 }
 
 /**
- * Each iteration reads a snapshot for this long, or for this share of the time since the last read
- * if that is more. A busy application's loop iterates so rarely that a fixed slice would take
- * minutes, and all answers wait behind the snapshot.
+ * Each iteration works for this long, or for this share of the time since the last slice if that is
+ * more. A busy application's loop iterates so rarely that a fixed slice would take minutes, and all
+ * answers wait behind the work.
  */
-const readingMs = 5
-const readingShare = 1 / 4
+const sliceMs = 5
+const sliceShare = 1 / 4
 
 /** Acknowledging every message would cost as much as the message itself. */
 const defaultAckIntervalBytes = 64 * 1_024
@@ -38,11 +38,9 @@ export class EntryApplier {
   readonly #options: EntryApplierOptions
   #waiting: (SnapshotPart | Update)[] = []
   #parts: Uint8Array[] = []
-  #isReading = false
+  #isWorking = false
   #isStopped = false
   #unacknowledgedBytes = 0
-  /** When the last slice of the current snapshot was read. */
-  #readAt: Instant = 0
 
   constructor(options: EntryApplierOptions) {
     this.#options = options
@@ -64,11 +62,12 @@ export class EntryApplier {
   #run(first?: () => void): void {
     try {
       first?.()
-      while (!this.#isReading && !this.#isStopped) {
+      while (!this.#isWorking && !this.#isStopped) {
         const message = this.#waiting.shift()
         if (message === undefined) return
-        if (message.type === 'snapshot') this.#onPart(message)
-        else this.#options.update(message)
+        const work =
+          message.type === 'snapshot' ? this.#onPart(message) : this.#options.update(message)
+        if (work.next().done !== true) this.#continueSoon(work)
         this.#taken(message.size)
       }
     } catch (error) {
@@ -77,36 +76,30 @@ export class EntryApplier {
     }
   }
 
-  #onPart({ bytes, isFirst, isLast }: SnapshotPart): void {
+  *#onPart({ bytes, isFirst, isLast }: SnapshotPart): Sliced<void> {
     if (isFirst) this.#parts = []
     this.#parts.push(bytes)
     if (!isLast) return
     const reader = new SnapshotReader(this.#parts, keysPerTurn, limitsOf)
     this.#parts = []
-    this.#isReading = true
-    this.#readAt = this.#options.clock.now()
-    this.#readOn(reader)
+    for (; !reader.isDone; reader.work()) yield keysPerTurn
+    const copy = reader.result
+    assert(copy !== undefined, 'the snapshot from the worker thread is readable')
+    this.#options.install(copy)
   }
 
-  #readOn(reader: SnapshotReader): void {
-    this.#options.clock.soon(() => this.#read(reader))
-  }
-
-  #read(reader: SnapshotReader): void {
-    if (this.#isStopped) return
+  #continueSoon(work: Sliced<void>): void {
     const { clock } = this.#options
-    const now = clock.now()
-    const until = now + Math.max(readingMs, (now - this.#readAt) * readingShare)
-    do reader.work()
-    while (!reader.isDone && clock.now() < until)
-    this.#readAt = clock.now()
-    if (!reader.isDone) return this.#readOn(reader)
-    this.#isReading = false
-    this.#run(() => {
-      const copy = reader.result
-      assert(copy !== undefined, 'the snapshot from the worker thread is readable')
-      this.#options.install(copy)
-    })
+    const pausedAt = clock.now()
+    const slice = () => {
+      const now = clock.now()
+      const until = now + Math.max(sliceMs, (now - pausedAt) * sliceShare)
+      do this.#isWorking = work.next().done !== true
+      while (this.#isWorking && clock.now() < until)
+      if (this.#isWorking) this.#continueSoon(work)
+    }
+    this.#isWorking = true
+    clock.soon(() => this.#isStopped || this.#run(slice))
   }
 
   #taken(size: number): void {

@@ -11,9 +11,12 @@ import {
   type ChangeBatch,
   type Configuration,
   decodeEntry,
+  deletedKeysPerTurn,
   epochInForce,
+  keysPerTurn,
   type LeaseEvent,
   maxLimits,
+  type Sliced,
   StateCopy,
   WatchHub,
 } from '@quorate/replicated-state'
@@ -23,6 +26,7 @@ import type { ChangedMembers, Update } from '../messages.ts'
 export class Mirror {
   /** It has the fields of `PlainView` from the first view on, before the application gets the peer. */
   readonly cluster: ClusterView
+  readonly #onLease: (event: LeaseEvent) => void
   #copy = new StateCopy(undefined, limitsOf)
   #configuration: Configuration | undefined
   #commitIndex = 0
@@ -30,7 +34,8 @@ export class Mirror {
   #list: readonly Member[] | undefined
   #roundTrips: ReadonlyMap<PeerId, number> = new Map()
 
-  constructor() {
+  constructor(onLease: (event: LeaseEvent) => void) {
+    this.#onLease = onLease
     const parts: Omit<ClusterView, keyof PlainView> = {
       watches: new WatchHub({ revision: 0 }),
       state: this.#state(),
@@ -47,39 +52,41 @@ export class Mirror {
   }
 
   /**
-   * Applies an update, and returns the lease events of its entries. It notifies the watches last,
-   * so that a watcher finds each change in the state.
+   * Applies an update, and yields only within an entry that deletes many keys. The view follows the
+   * entries, and the watches come last, so that a watcher finds each change in the state.
    */
-  take(update: Update): readonly LeaseEvent[] {
+  *take(update: Update): Sliced<void> {
     const { view, configuration, members, commitIndex, entries, stats } = update
+    this.#commitIndex = commitIndex
+    this.#configuration = configuration ?? this.#configuration
+    const batches = entries === undefined ? [] : yield* this.#apply(entries)
     if (stats !== undefined) this.#roundTrips = stats.roundTrips
     Object.assign(this.cluster, view)
     if (members !== undefined) this.#change(members)
-    this.#commitIndex = commitIndex
-    this.#configuration = configuration ?? this.#configuration
-    const batches = entries === undefined ? [] : this.#apply(entries)
+    this.#publish(batches, (configuration ?? entries) !== undefined)
+  }
+
+  #publish(batches: readonly ChangeBatch[], mayBeRenamed: boolean): void {
     Object.assign(this.cluster.state, this.#state())
-    if ((configuration ?? entries) !== undefined) this.#nameCluster(this.#configuration)
+    if (mayBeRenamed) this.#nameCluster(this.#configuration)
     for (const batch of batches) this.cluster.watches.applied(batch)
-    return this.#copy.takeLeaseEvents()
+    for (const event of this.#copy.takeLeaseEvents()) this.#onLease(event)
   }
 
   /**
-   * Replaces the state with a snapshot. The changes that led to it are unknown, so it returns the
+   * Replaces the state with a snapshot. The changes that led to it are unknown, so it reports the
    * net change of each lease.
    */
-  install(copy: StateCopy): readonly LeaseEvent[] {
+  install(copy: StateCopy): void {
     const before = [...this.#copy.leases.alive()]
     this.#copy = copy
     Object.assign(this.cluster.state, this.#state())
     this.#nameCluster(copy.configuration?.configuration)
     this.cluster.watches.installed(copy.tree.revision)
-    return before.flatMap((lease) => {
-      const attachment = copy.leases.get(lease.handle)?.attachment ?? 0
-      return attachment === lease.attachment
-        ? []
-        : { type: 'lease', lease: lease.handle, attachment }
-    })
+    for (const { handle: lease, attachment: former } of before) {
+      const attachment = copy.leases.get(lease)?.attachment ?? 0
+      if (attachment !== former) this.#onLease({ type: 'lease', lease, attachment })
+    }
   }
 
   /** Sets the cluster id and epoch that every cursor carries. */
@@ -95,14 +102,20 @@ export class Mirror {
     this.#list = undefined
   }
 
-  #apply({ bytes, lengths }: NonNullable<Update['entries']>): ChangeBatch[] {
-    const batches = []
+  /** Returns the changes that the watches do not have yet. */
+  *#apply({ bytes, lengths }: NonNullable<Update['entries']>): Sliced<ChangeBatch[]> {
+    const batches: ChangeBatch[] = []
     let at = 0
     for (const length of lengths) {
       const decoded = decodeEntry(bytes.subarray(at, at + length))
       if (decoded === undefined) throw new Error('cannot decode a log entry from the worker thread')
       at += length
-      const batch = this.#copy.apply(decoded.entry)
+      const { entry } = decoded
+      const isLarge = this.#copy.countImplied(entry) > deletedKeysPerTurn
+      if (isLarge) this.#publish(batches.splice(0), true)
+      const batch = isLarge
+        ? yield* this.#copy.applyInSlices(entry, keysPerTurn)
+        : this.#copy.apply(entry)
       if (batch !== undefined) batches.push(batch)
     }
     // Discard the session updates, which this peer's copy has no use for.

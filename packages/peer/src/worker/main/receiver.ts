@@ -2,6 +2,7 @@
 
 import type { ClusterNotice, Holding } from '@quorate/cluster'
 import type { Clock } from '@quorate/kernel'
+import type { Sliced } from '@quorate/replicated-state'
 import type { HostNotice } from '../../contract/peer-host.ts'
 import type { ClusterView } from '../../contract/view.ts'
 import { deserializeError } from '../error-transfer.ts'
@@ -31,7 +32,7 @@ export interface ReceiverOptions {
 }
 
 export class Receiver {
-  readonly #mirror = new Mirror()
+  readonly #mirror = new Mirror((event) => this.deliver(event))
   readonly cluster: ClusterView = this.#mirror.cluster
   /** The latest network counters from the worker. */
   counters: object = {}
@@ -48,9 +49,7 @@ export class Receiver {
   constructor(options: ReceiverOptions) {
     this.#options = options
     this.#applier = new EntryApplier({
-      install: (copy) => {
-        for (const event of this.#mirror.install(copy)) this.deliver(event)
-      },
+      install: (copy) => this.#mirror.install(copy),
       update: (update) => this.#onUpdate(update),
       taken: options.taken,
       reportEveryBytes: options.reportEveryBytes,
@@ -106,7 +105,7 @@ export class Receiver {
   /**
    * After the event loop was blocked, seconds of backlog may precede the notice that a lease or
    * session ended. The signals must not wait that long, so they abort with the next message or
-   * snapshot slice.
+   * slice of work.
    */
   #endSignals(): void {
     const { term, session } = this.#options.holding()
@@ -115,11 +114,11 @@ export class Receiver {
     if (reported !== undefined && reported.id.number !== session) this.endSession()
   }
 
-  #onUpdate(update: Update): void {
+  *#onUpdate(update: Update): Sliced<void> {
     const { catchUp, notices, marks, stats, members, configuration } = update
     const { membership } = this.cluster
     const before = new Map((members?.put ?? []).map(({ id }) => [id, membership.get(id)]))
-    for (const event of this.#mirror.take(update)) this.deliver(event)
+    yield* this.#mirror.take(update)
     this.counters = stats?.counters ?? this.counters
     for (const durationMs of stats?.syncsMs ?? []) this.#options.synced?.(durationMs)
     if (configuration !== undefined) this.deliver({ type: 'configuration', configuration })
