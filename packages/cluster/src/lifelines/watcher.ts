@@ -16,6 +16,7 @@ import {
   isDue,
   type LifelineInput,
   type Lifelines,
+  never,
   type PeerId,
 } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
@@ -60,8 +61,8 @@ interface Pair {
   ended?: string
   /** Whether both have. */
   isSigned?: boolean
-  /** Whether the other side has closed the latest link to the holder. */
-  isLinkEnded?: boolean
+  /** When the other side closed the latest link to the holder. */
+  linkEndedAt?: Instant
 }
 
 export interface WatcherOptions extends ClusterParts {
@@ -226,7 +227,7 @@ export class LifelineWatcher implements Component {
       pair.ended = line
       return void this.#expiries.set(pair, now + signatureMs)
     }
-    if (pair.isLinkEnded === true) return this.#report(pair, now)
+    if (now <= (pair.linkEndedAt ?? never) + linkMs) return this.#report(pair, now)
     pair.isSigned = true
     this.#expiries.set(pair, now + linkMs)
   }
@@ -234,7 +235,7 @@ export class LifelineWatcher implements Component {
   #onLink(peer: PeerId, isEnded: boolean, now: Instant): void {
     const pair = this.#byPeer.get(peer)
     if (pair === undefined) return
-    pair.isLinkEnded = isEnded
+    pair.linkEndedAt = isEnded ? now : never
     if (pair.isSigned !== true) return
     if (isEnded && this.#isInTime(pair, now)) this.#report(pair, now)
     else this.#drop(pair)

@@ -82,6 +82,11 @@ describe("a voter's watch of lifelines", () => {
       link('link-closed', 'local'),
       sign(),
     ],
+    'more than a second after the link has ended': ({ open, line }) => [
+      open(),
+      line('drained', 'closed', 1_001),
+      line('unread', 'reset', 1_001),
+    ],
     'after a suspension': ({ open, sign, watcher }) => [
       open(),
       watcher.onInput({ type: 'resumed' }, 0),
