@@ -94,6 +94,10 @@ export class DeadMajority implements Component {
     this.#voters = voters
     for (const peer of this.#tracked.keys()) this.#forgetIfGone(peer)
     for (const voter of voters) {
+      const tracked = this.#tracked.get(voter)
+      // Without a vote, it answered no heartbeat that could have disproved the reading.
+      if (tracked?.entry === 'removed' && !this.#formerVoters.includes(voter))
+        tracked.entry = 'listed'
       const member = membership.get(voter)
       if (member !== undefined) this.onMember(member, now)
     }

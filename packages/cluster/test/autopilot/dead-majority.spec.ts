@@ -12,6 +12,8 @@ interface Shown {
   readonly answering?: string
   /** The voters in each reading of the registry. */
   readonly readings?: readonly string[]
+  /** The voter sets that follow those readings, in their order. */
+  readonly laterSets?: readonly string[]
   /** The voters whose promise to support no candidate has run out. */
   readonly silent?: string
   readonly tags?: Partial<Tags>
@@ -48,6 +50,9 @@ function continuesAlone(shown: Shown): boolean {
   }
   for (const [i, listed] of (shown.readings ?? []).entries()) {
     component.onInput({ type: 'listed', startedAt: i + 1, addresses: [...listed], wallMs: 0 })
+  }
+  for (const set of shown.laterSets ?? []) {
+    component.onConfiguration({ voters: [...set], settings: {} }, 0)
   }
   while (context.next());
   component.work(10)
@@ -89,6 +94,12 @@ describe('a leader whose majority is dead', () => {
     assert.equal(continuesAlone({ readings: ['abc', 'a', 'abc'] }), false)
     assert.equal(continuesAlone({ readings: ['abc', 'a'], answering: 'b' }), false)
     assert.equal(continuesAlone({ readings: ['abc', 'a'], tags: { isAuto: false } }), false)
+  })
+
+  it('needs a new reading for a voter that has lost its vote and got it again', () => {
+    const readings = ['abc', 'a']
+    assert.equal(continuesAlone({ readings, laterSets: ['ab', 'abc'] }), false)
+    assert.equal(continuesAlone({ readings, laterSets: ['abc'] }), true)
   })
 
   it('waits while a silent survivor could win with votes that the dead have cast', () => {
