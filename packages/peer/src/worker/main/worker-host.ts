@@ -221,6 +221,8 @@ class WorkerHost implements PeerHost {
    * command.
    */
   dispatch(command: ClusterCommand): void {
+    // The calls wait in this thread's heap, whose collections do not stall the worker.
+    if (command.type === 'excess-calls') return
     this.#operationLimit.onCommand(command)
     if (command.type === 'leave')
       this.#limitLeaving(Math.max(command.stayMs ?? 0, command.sendMs ?? 0))
@@ -377,14 +379,17 @@ class WorkerHost implements PeerHost {
       case 'snapshot':
       case 'update':
         this.#receiver.receive(message)
-        // Until the peer exists, nothing is held and the view may be incomplete.
-        if (this.#notify !== undefined) for (const timer of this.#deadlineTimers) timer.watch()
-        return
+        return this.#watchDeadlines()
       case 'fatal':
         return this.#onFatal(deserializeError(message.error))
       default:
         return this.#calls.receive(message, this.#functions)
     }
+  }
+
+  /** Until the peer exists, nothing is held and the view may be incomplete. */
+  #watchDeadlines(): void {
+    if (this.#notify !== undefined) for (const timer of this.#deadlineTimers) timer.watch()
   }
 
   #onFatal(error: unknown): void {
@@ -393,6 +398,8 @@ class WorkerHost implements PeerHost {
 
   #deliver(notice: HostNotice): void {
     this.#operationLimit.onNotice(notice)
+    // Behind a backlog, these come in a later slice of work, perhaps after the worker's last message.
+    if (notice.type === 'role' || notice.type === 'session') this.#watchDeadlines()
     if (this.#notify !== undefined) return this.#notify(notice)
     if (notice.type !== 'fatal') return
     // The peer was never returned. The caller of `createPeer` gets the error once the thread exits.
