@@ -2,10 +2,10 @@
  * Decides when a leader asks for a longer election timeout. An election gives every peer work, so a
  * leader that loses its lease to overload is followed by one that loses it too.
  *
- * Two facts must meet: a live leader has lost its lease, and the host reports overload. A leader was
+ * Usually two facts must meet: a live leader has lost its lease, and the host reports overload. A leader was
  * alive if it speaks in a later term while its link has stayed open. A loss counts for a short time,
- * or while this leader repeats the stalls that caused it. A host that expects stalls needs no loss.
- * A sick leader asks for nothing (see `Stalls`).
+ * or while this leader repeats the stalls that caused it. A sick leader asks for nothing (see `Stalls`).
+ * A host that expects stalls gets the longer timeout in any case, as a precaution.
  */
 import type { Instant, PeerId, Term } from '@quorate/kernel'
 import { type ElectionMessage, termIn } from '../message.ts'
@@ -29,6 +29,8 @@ export class LostLeases {
   readonly #shown: { own?: Shown | undefined; other?: Shown | undefined } = {}
   #lostAt: Instant = Number.NEGATIVE_INFINITY
   #isLong = false
+  /** Whether the latest heartbeat asks for more time only because stalls are expected. */
+  isPrecaution = false
 
   constructor(outbox: Outbox, stalls: Stalls) {
     this.#outbox = outbox
@@ -86,11 +88,12 @@ export class LostLeases {
     const isRepeating = this.#stalls.repeatsBaseline(now) && this.#electionTimeoutMs !== undefined
     if (isRepeating) this.#stalls.baseline.renew(now)
     const hasLost = now < this.#lostAt + countedTimeouts * (this.#electionTimeoutMs ?? 0)
-    const isNeeded = isRepeating || hasLost || this.#expectsStalls
-    this.#isLong = isNeeded && this.#stalls.healthierVoter(now) === undefined
+    const isNeeded = (isRepeating || hasLost) && this.#stalls.healthierVoter(now) === undefined
+    this.#isLong = isNeeded || this.#expectsStalls
+    this.isPrecaution = this.#isLong && !isNeeded
     if (!this.#isLong) return undefined
     if (!wasLong) this.#outbox.mark('lease-lengthened')
-    this.#lostAt = now
+    if (isNeeded) this.#lostAt = now
     return this.#electionTimeoutMs
   }
 }
