@@ -153,7 +153,7 @@ export const evidenceMutations: readonly Mutation[] = [
     edits: [
       {
         file: 'cluster/src/lifelines/watcher.ts',
-        find: 'if (pair.isLinkEnded === true)',
+        find: 'if (now <= (pair.linkEndedAt ?? never) + linkMs)',
         replace: 'if (true)',
       },
     ],
