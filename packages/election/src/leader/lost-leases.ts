@@ -88,9 +88,10 @@ export class LostLeases {
     const isRepeating = this.#stalls.repeatsBaseline(now) && this.#electionTimeoutMs !== undefined
     if (isRepeating) this.#stalls.baseline.renew(now)
     const hasLost = now < this.#lostAt + countedTimeouts * (this.#electionTimeoutMs ?? 0)
-    const isNeeded = (isRepeating || hasLost) && this.#stalls.healthierVoter(now) === undefined
+    const counts = isRepeating || hasLost
+    const isNeeded = counts && this.#stalls.healthierVoter(now) === undefined
     this.#isLong = isNeeded || this.#expectsStalls
-    this.isPrecaution = this.#isLong && !isNeeded
+    this.isPrecaution = this.#expectsStalls && !counts
     if (!this.#isLong) return undefined
     if (!wasLong) this.#outbox.mark('lease-lengthened')
     if (isNeeded) this.#lostAt = now

@@ -32,6 +32,14 @@ describe('a leader whose host expects stalls', () => {
     assert.equal(leases.electionTimeoutMs(1), undefined)
   })
 
+  it('shows its stalls after a loss, so that the voters keep reporting theirs', () => {
+    const { leases, stallAlone } = leader()
+    leases.onOverload(1_500, true)
+    leases.onLost('a', 1, 0)
+    stallAlone()
+    assert.deepEqual([leases.electionTimeoutMs(1), leases.isPrecaution], [1_500, false])
+  })
+
   it('still counts a lease that was lost', () => {
     const { leases } = leader()
     leases.onOverload(1_500, true)
