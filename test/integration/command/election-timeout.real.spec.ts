@@ -37,7 +37,7 @@ describe('an election timeout that overload has lengthened', function () {
         /^quorate_election_timeout_seconds\{.*\} 1\.667$/m,
       )
       const { stdout } = await run(a, 'doctor', '--timeout', '30s')
-      assert.match(stdout, /raised\s+the\s+election\s+timeout\s+from\s+400\s+to\s+1667\s+ms/)
+      assert.match(stdout, /raise\s+the\s+election\s+timeout\s+from\s+400\s+to\s+1667\s+ms/)
       assert.match(stdout, /loses\s+its\s+lease\s+after\s+1382\s+ms/)
     } finally {
       clearTimeout(timer)
