@@ -15,7 +15,7 @@ updates:
       others:
         update-types: [minor, patch]
     ignore:
-      # The tests run on particular major versions of Node.js.
+      # These follow the major version of Node.js that the package requires.
       - dependency-name: node
         update-types: ["version-update:semver-major"]
       - dependency-name: "@types/node"

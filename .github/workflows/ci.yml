@@ -22,7 +22,7 @@ defaults:
 
 jobs:
   quick:
-    name: Check and test (${{ matrix.os }}, Node ${{ matrix.node }})
+    name: Check and test (${{ matrix.os }})
     runs-on: ${{ matrix.os }}
     timeout-minutes: 20
     # The suite has not run on macOS or Windows.
@@ -31,7 +31,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [22, 24, 26]
     steps:
       - uses: actions/checkout@v4
         with:
@@ -39,16 +38,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v4
         with:
-          node-version: ${{ matrix.node }}
-      # Without QUORATE_NODE, every script runs on the Node 24 that the repository installs.
-      - name: Select the Node under test
-        run: echo "QUORATE_NODE=$(node --print process.execPath)" >> "$GITHUB_ENV"
-      - name: Install, and verify the Node under test
-        env:
-          EXPECTED: ${{ matrix.node }}
-        run: |
-          major=$(node packages/tools/src/run.js --print 'process.versions.node.split(".")[0]')
-          test "$major" = "$EXPECTED"
+          node-version: 26
       - run: npm run check
       - run: npm test
 
@@ -65,7 +55,7 @@ jobs:
           '["core", "quic", "simulator", "model", "recipes", "releases", "network", "zookeeper", "platforms"]') }}
     container:
       # .ci/run installs Debian 12's packages as root.
-      image: node:24-bookworm
+      image: node:26-bookworm
       # The tests create network namespaces and mount small disks. An init process reaps orphans.
       options: --privileged --init
       # The journal is not used on overlayfs, so its tests need a volume.
@@ -96,7 +86,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       - run: npm test -- packages/simulator/test/new-seeds.slow.spec.ts
         env:
           QUORATE_SEEDS: 400
@@ -118,7 +108,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       # The seeds differ each week, and stay the same in a re-run.
       - run: npm run sim -- --scenario all --seeds 5 --start $((GITHUB_RUN_ID % 4000000000)) --jobs 4
 
@@ -131,6 +121,6 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with:
-          node-version: 24
+          node-version: 26
       # A user's own audit does not see the libraries that the package bundles.
-      - run: npx --yes pnpm@12.21.0 audit
+      - run: npx --yes pnpm@12.31.0 audit

@@ -1,5 +1,5 @@
 # First, in the repository's root: npm pack --pack-destination examples/service
-FROM node:24-slim
+FROM node:26-slim
 WORKDIR /app
 COPY quorate-*.tgz ./
 RUN echo '{ "type": "module" }' > package.json && npm install ./quorate-*.tgz

@@ -7,10 +7,7 @@ const run = promisify(execFile)
 const program = join(import.meta.dirname, 'async-context-program.ts')
 const limitMs = 40_000 * timeScale
 
-/** Node 22 builds `AsyncLocalStorage` on async hooks. Later versions do so with this flag. */
-const implementations = process.allowedNodeEnvironmentFlags.has('--no-async-context-frame')
-  ? { 'context frames': [], 'async hooks': ['--no-async-context-frame'] }
-  : { 'async hooks': [] }
+const implementations = { 'context frames': [], 'async hooks': ['--no-async-context-frame'] }
 
 describe('a peer that is used by requests with AsyncLocalStorage stores', function () {
   this.timeout(2 * limitMs)

@@ -99,7 +99,7 @@ describe('worker: true', function () {
   it("is refused with the remedy in webpack's bundle, which builds without a warning", async () => {
     const path = write(join(project, 'webpack'), { 'main.mjs': program })
     const output = { path, filename: 'bundle.cjs' }
-    const settings = { entry: join(path, 'main.mjs'), target: 'node22', mode: 'none', output }
+    const settings = { entry: join(path, 'main.mjs'), target: 'node26', mode: 'none', output }
     const stats = await promisify(tools('webpack'))(settings)
     assert.ok(!stats.hasErrors() && !stats.hasWarnings(), stats.toString('errors-warnings'))
     assert.match(

@@ -28,7 +28,7 @@ function nodeForWindows(version: string): Program {
 
 export const bun: Program = fromNpm('bun')
 export const deno: Program = fromNpm('deno')
-/** Node 24 does not start under Wine 8. */
+/** Node 26 does not start under Wine 8, so this is an older one. */
 export const windowsNode: Program = nodeForWindows(versions['windows-node'])
 export const wine: Program = { file: 'wine', install: 'apt-get install wine wine64' }
 export const runsc: Program = { file: 'runsc', install: 'apt-get install runsc' }

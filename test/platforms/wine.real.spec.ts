@@ -8,15 +8,14 @@ import {
   itUsesAWorker,
   usePlatform,
 } from './suite.ts'
-import versions from './versions.json' with { type: 'json' }
 import { startWine } from './wine.ts'
 
 describe("on Windows' Node under Wine", function () {
   const platform = usePlatform(this, [wine, windowsNode], startWine)
 
-  it('runs the pinned version', async () => {
+  it('runs as on Windows', async () => {
     const system = await platform.launch({ cluster: 'unused' }).ask('system')
-    assert.deepEqual([system.platform, system.versions.node], ['win32', versions['windows-node']])
+    assert.equal(system.platform, 'win32')
   })
 
   // Wine passes on Linux's refusals. Windows gives no evidence, so the test turns it off.

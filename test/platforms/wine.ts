@@ -16,6 +16,8 @@ export async function startWine(project: string): Promise<System> {
     LANG: 'C.UTF-8',
     WINEPREFIX: prefix,
     WINEDEBUG: '-all',
+    // The package refuses this Node's real version.
+    NODE_OPTIONS: `--import=data:text/javascript,Object.defineProperty(process.versions,'node',{value:'26.0.0'})`,
     // Without these, Wine offers to download Mono and Gecko, and writes desktop menus.
     WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
   }

@@ -18,7 +18,7 @@ import { Peer } from './peer.ts'
 import { Closers } from './process/closers.ts'
 import { drainThenStop } from './process/drain-then-stop.ts'
 import { LeaveSignal } from './process/leave-signal.ts'
-import { releasedOnExit, watchBeforeThread } from './process/release-on-exit.ts'
+import { releasedOnExit } from './process/release-on-exit.ts'
 import { registerPeer } from './process/second-peer.ts'
 import { lacksSigtermHandler, type SignalStop, stopOnSignal } from './process/stop-on-signal.ts'
 import { warnAbout } from './process/warn-about.ts'
@@ -85,13 +85,12 @@ async function create(
     ended.resolve()
   }
   const withRelease = (host: HostFactory) =>
-    options.releaseOnExit ? releasedOnExit(host, options.logger, ended.promise) : host
+    options.releaseOnExit ? releasedOnExit(host, options, ended.promise) : host
   try {
     const { host } = options.listen
     if (host === 'lan') await awaitLan(options, signalStop, signal)
     await deployment.checkStorage()
     const addressCheck = (address: string) => lostAddressCheck(host, address)
-    if (options.releaseOnExit && options.worker) watchBeforeThread()
     const setUp = setUpOf(options, deployment.isDeployed, lacksSigtermHandler)
     const settings = { isShared, addressCheck, setUp, onEnded }
     const peer = options.worker

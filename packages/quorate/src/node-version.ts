@@ -1,6 +1,5 @@
-/** Fails with a clear message on an older Node, instead of a syntax error in a later module. */
-const needed = '22.15'
-const [major = 0, minor = 0] = process.versions.node.split('.').map(Number)
-if (major < 22 || (major === 22 && minor < 15)) {
+/** Fails with a clear message on an older Node, instead of an obscure error in a later module. */
+const needed = 26
+if (Number.parseInt(process.versions.node, 10) < needed) {
   throw new Error(`quorate needs Node ${needed} or newer, this is ${process.versions.node}`)
 }

@@ -6,23 +6,24 @@ import { spawnSync } from 'node:child_process'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { root } from './root.js'
 
-/** The Node.js 24 that the install provides. */
+/** The Node.js that the install provides. */
 export const pinnedNode = join(
   root,
   'node_modules/node/bin',
   process.platform === 'win32' ? 'node.exe' : 'node',
 )
 
-const needed = 'Node.js 22.18 or newer, built with support for TypeScript'
+const needed = 'Node.js 26 or newer, built with support for TypeScript'
 
 /**
- * Whether this executable starts here and runs TypeScript. Its version would not show that, because
- * some distributions build Node.js without the type stripper.
+ * Whether this executable starts here, is new enough and runs TypeScript. Some distributions build
+ * Node.js without the type stripper.
  *
  * @param {string} node
  */
 export function canRunSources(node) {
-  const probe = 'process.exitCode = process.features.typescript ? 0 : 1'
+  const probe =
+    'process.exitCode = parseInt(process.versions.node) >= 26 && process.features.typescript ? 0 : 1'
   const env = { ...process.env, NODE_OPTIONS: '' }
   return spawnSync(node, ['--eval', probe], { env, stdio: 'ignore' }).status === 0
 }
@@ -43,13 +44,9 @@ export function requireNode(cause = '') {
   process.exit(1)
 }
 
-/** Like `requireNode`, and sets the variables with which child processes use that Node.js too. */
+/** Like `requireNode`, and puts that Node.js first on the PATH of child processes. */
 export function useNode() {
-  const { NODE_OPTIONS: nodeOptions = '', PATH: path = '' } = process.env
   const node = requireNode()
-  process.env.PATH = `${dirname(node)}${delimiter}${path}`
-  if (node !== pinnedNode) {
-    process.env.NODE_OPTIONS = `${nodeOptions} --import=${new URL('preload/node-22.js', import.meta.url)}`
-  }
+  process.env.PATH = `${dirname(node)}${delimiter}${process.env.PATH ?? ''}`
   return node
 }

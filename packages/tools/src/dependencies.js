@@ -1,8 +1,8 @@
 /**
  * Installs the workspace's dependencies with pnpm.
  *
- * This also runs in a bare clone that has only Node.js and npm, so it is plain JavaScript that
- * Node.js 20 understands, and it uses no package.
+ * This also runs in a bare clone that has only Node.js and npm, so it is plain JavaScript,
+ * and it uses no package.
  */
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -13,7 +13,7 @@ import { root } from './root.js'
 
 /** @typedef {{ output: string, status: number }} Failure */
 
-export const pnpm = 'pnpm@12.21.0'
+export const pnpm = 'pnpm@12.31.0'
 
 /** Whether this process was started by `installDependencies`: pnpm runs the root's `prepare` script. */
 export const isInsideInstall = process.env.QUORATE_INSTALLING === root

@@ -13,7 +13,7 @@ const args = process.argv.slice(2)
 const node = useNode()
 
 if (args.length > 0) {
-  // Windows cannot replace a process, and Node.js 20 has no call for it.
+  // Windows cannot replace a process.
   if (process.platform !== 'win32' && process.execve)
     process.execve(node, [node, ...args], process.env)
   else runAsChild()

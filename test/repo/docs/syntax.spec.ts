@@ -1,4 +1,4 @@
-/** The manual's examples are plain JavaScript for Node 22, unless their page says what they need. */
+/** The manual's examples are plain JavaScript, unless their page says what they need. */
 import assert from 'node:assert/strict'
 import { stripTypeScriptTypes } from 'node:module'
 import { pages, read } from './markdown.ts'
@@ -19,10 +19,5 @@ describe('the syntax of the examples in the manual', () => {
     const hasTypes = (code: string) => stripTypeScriptTypes(code) !== code
     assert.ok(hasTypes('const count: number = 1'))
     assert.deepEqual(pagesSilentOn('TypeScript', hasTypes), [])
-  })
-
-  it('has `using` only on pages that mention Node 24', () => {
-    const hasUsing = (code: string) => /\busing \w+ = /.test(code)
-    assert.deepEqual(pagesSilentOn('Node 24', hasUsing), [])
   })
 })

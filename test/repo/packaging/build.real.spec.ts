@@ -19,7 +19,6 @@ import { build } from '@quorate/tools/build'
 import { command } from '@quorate/tools/command'
 import { build as bundle } from 'esbuild'
 import { writeEntryPoints } from './application.ts'
-import { nodes } from './nodes.ts'
 import { assertRunsProtocolSamples, writeProtocolSamples } from './protocol-samples.ts'
 
 const run = promisify(execFile)
@@ -177,14 +176,12 @@ describe('The built packages', function () {
     assert.equal((await run(process.execPath, [program])).stdout, '[]\n')
   })
 
-  for (const { major, node } of nodes) {
-    it(`run on Node.js ${major} without type stripping, on disk and in a worker thread`, async () => {
-      const program = join(mkdtempSync(join(directory, 'run-')), 'application.js')
-      writeFileSync(program, application)
-      const { stdout } = await run(node, ['--no-experimental-strip-types', program])
-      assert.equal(stdout, 'held\nheld\n')
-    })
-  }
+  it('run without type stripping, on disk and in a worker thread', async () => {
+    const program = join(mkdtempSync(join(directory, 'run-')), 'application.js')
+    writeFileSync(program, application)
+    const { stdout } = await run(process.execPath, ['--no-strip-types', program])
+    assert.equal(stdout, 'held\nheld\n')
+  })
 
   it("run the samples of the protocols' READMEs", () => assertRunsProtocolSamples(directory))
 
@@ -195,12 +192,12 @@ describe('The built packages', function () {
   })
 
   it('say in one sentence that Node.js is too old', async () => {
-    const versions = "{ value: { ...process.versions, node: '20.1.0' } }"
+    const versions = "{ value: { ...process.versions, node: '24.21.0' } }"
     const older = `data:text/javascript,Object.defineProperty(process, 'versions', ${versions})`
     const program = join(directory, 'older.js')
     writeFileSync(program, "import('quorate').catch(({ message }) => console.log(message))")
     const { stdout } = await run(process.execPath, ['--import', older, program])
-    assert.equal(stdout, 'quorate needs Node 22.15 or newer, this is 20.1.0\n')
+    assert.equal(stdout, 'quorate needs Node 26 or newer, this is 24.21.0\n')
   })
 
   it('say what a worker thread needs when they are bundled into an application', async () => {

@@ -7,7 +7,6 @@ import { root } from '@quorate/tools/root.js'
 import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { build as bundle } from 'esbuild'
 import { Application } from './application.ts'
-import { nodes } from './nodes.ts'
 
 describe('The dashboard in the single package', function () {
   this.timeout(120_000)
@@ -46,13 +45,11 @@ describe('The dashboard in the single package', function () {
     assert(!readFileSync(file, 'utf8').includes('<!doctype html>'))
   })
 
-  for (const { major, node } of nodes) {
-    it(`serves its page on Node.js ${major}, also from a bundled application`, async () => {
-      assert.equal(await application.run(node, program), 'true packaged\n')
-      const file = await bundled('with', program)
-      assert.equal(execFileSync(node, [file], { encoding: 'utf8' }), 'true packaged\n')
-    })
-  }
+  it('serves its page, also from a bundled application', async () => {
+    assert.equal(await application.run(process.execPath, program), 'true packaged\n')
+    const file = await bundled('with', program)
+    assert.equal(execFileSync(process.execPath, [file], { encoding: 'utf8' }), 'true packaged\n')
+  })
 })
 
 /** Prints whether the policy allows the page's script, and the cluster's name. */

@@ -49,7 +49,7 @@ describe('The manifests', () => {
       for (const field of ['description', 'keywords', 'author', 'license', 'files']) {
         assert(manifest[field]?.length > 0, `${manifest.name} lacks ${field}`)
       }
-      assert.deepEqual(manifest.engines, { node: '>=22.15' }, manifest.name)
+      assert.deepEqual(manifest.engines, { node: '>=26' }, manifest.name)
       const { exports } = manifest.publishConfig ?? manifest
       assert.equal(exports['./package.json'], './package.json', manifest.name)
     }

@@ -7,7 +7,6 @@ import { promisify } from 'node:util'
 import { root } from '@quorate/tools/root.js'
 import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { Application } from './application.ts'
-import { nodes } from './nodes.ts'
 
 const libraries = [
   ...['prom-client', '@opentelemetry/api', '@opentelemetry/sdk-metrics', 'jest', 'vitest'].map(
@@ -57,11 +56,9 @@ describe('The built package', function () {
 
   after(() => application.remove())
 
-  for (const { major, node } of nodes) {
-    it(`reports to the application's prom-client and OpenTelemetry on Node.js ${major}`, async () => {
-      assert.equal(await application.run(node, exporters), 'reported\n')
-    })
-  }
+  it("reports to the application's prom-client and OpenTelemetry", async () => {
+    assert.equal(await application.run(process.execPath, exporters), 'reported\n')
+  })
 
   it('subscribes to nothing and loads no metrics library unless it is asked to', async () => {
     assert.equal(await application.run(process.execPath, withoutMetrics), 'false false true\n')

@@ -8,7 +8,6 @@ import { root } from '@quorate/tools/root.js'
 import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { build as bundle } from 'esbuild'
 import { Application } from './application.ts'
-import { nodes } from './nodes.ts'
 
 const program = (options: object) => `
 import { createPeer } from 'quorate'
@@ -51,8 +50,10 @@ describe('A restricted Node', function () {
       const entryPoints = [application.write('main.js', source)]
       await bundle({ entryPoints, outfile: main, bundle: true, platform: 'node', format: 'esm' })
       const settings = { main, output, mainFormat: 'module', disableExperimentalSEAWarning: true }
-      const { node } = nodes.find(({ major }) => major === 26)
-      execFileSync(node, ['--build-sea', device.write('sea.json', JSON.stringify(settings))])
+      execFileSync(process.execPath, [
+        '--build-sea',
+        device.write('sea.json', JSON.stringify(settings)),
+      ])
       const run = () => execFileSync(output, { encoding: 'utf8', timeout: 50_000 })
       linkLibrary('@chainsafe/libp2p-quic', device)
       assert.match(run(), /`npm install classic-level` in the executable's folder/)
@@ -65,8 +66,9 @@ describe('A restricted Node', function () {
 
   describe('under --permission', () => {
     const run = (options: object, ...flags: string[]) =>
-      application.run(nodes[1].node, program(options), [
+      application.run(process.execPath, program(options), [
         '--permission',
+        '--allow-net',
         `--allow-fs-read=${root}`,
         ...flags,
       ])
@@ -83,11 +85,11 @@ describe('A restricted Node', function () {
       assert.equal(await auto(advice.exec(await auto())[1]), 'it ran\n')
     })
 
-    it('names the flag with which storage works', async () => {
+    it('says why storage cannot work', async () => {
       const onDisk = (...flags: string[]) =>
         run({ ...alone, storage: 'data' }, '--allow-fs-read=*', '--allow-fs-write=*', ...flags)
-      assert.match(await onDisk(), /pass --allow-addons/)
-      assert.equal(await onDisk('--allow-addons'), 'it ran\n')
+      assert.match(await onDisk(), /run without `node --permission`/)
+      assert.match(await onDisk('--allow-addons'), /sync API is disabled when Permission Model/)
     })
   })
 })

@@ -7,7 +7,6 @@ import { root } from '@quorate/tools/root.js'
 import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { build as bundle } from 'esbuild'
 import { Application } from './application.ts'
-import { nodes } from './nodes.ts'
 import { assertRunsProtocolSamples } from './protocol-samples.ts'
 
 interface Sbom {
@@ -51,12 +50,6 @@ describe('The single package, without its optional dependencies', function () {
       assert.equal(decodeURIComponent(purl), `pkg:npm/${name}@${version}`)
       assert(licences.includes(`${name} ${version} (`), name)
     }
-  })
-
-  it('calls no built-in that the compiler allows and Node.js 22 lacks', () => {
-    const newer =
-      /\b(RegExp\.escape|Promise\.try|Math\.f16round|new Float16Array|new (Async)?DisposableStack|new SuppressedError)\(/
-    assert.equal(newer.exec(code())?.[0], undefined)
   })
 
   describe('loads only what is needed', () => {
@@ -135,70 +128,59 @@ describe('The single package, without its optional dependencies', function () {
     assert.equal(await application.run(process.execPath, withoutImport), 'ready\n')
   })
 
-  for (const { major, node } of nodes) {
-    describe(`on Node.js ${major}`, () => {
-      it('loads every entry point, by import and by require', async () => {
-        assert.equal(await application.run(node, entryPoints), `${major} quorate true function\n`)
-      })
+  it('loads every entry point, by import and by require', async () => {
+    assert.equal(await application.run(process.execPath, entryPoints), 'quorate true function\n')
+  })
 
-      it('has the quorate command', () => {
-        const { bin, version } = JSON.parse(read('package.json'))
-        const command = join(installed, bin.quorate)
-        assert.match(read(bin.quorate), /^#!\/usr\/bin\/env node\n/)
+  it('has the quorate command', () => {
+    const { bin, version } = JSON.parse(read('package.json'))
+    const command = join(installed, bin.quorate)
+    assert.match(read(bin.quorate), /^#!\/usr\/bin\/env node\n/)
+    assert.equal(
+      execFileSync(process.execPath, [command, '--version'], { encoding: 'utf8' }),
+      `${version}\n`,
+    )
+  })
+
+  it('runs in memory, in a worker thread too', async () => {
+    for (const worker of [false, true]) {
+      assert.equal(await application.run(process.execPath, inMemory(worker)), 'held\n')
+    }
+  })
+
+  it("leaves V8's fast promises on in a job", async () => {
+    const job = withLock('await lock(peer, "a").run(async () => {})')
+    const output = await application.run(process.execPath, job, ['--trace-protector-invalidation'])
+    assert.doesNotMatch(output, /protector cell Promise/)
+  })
+
+  it('names the missing package when storage is asked for', async () => {
+    assert.match(
+      await application.run(process.execPath, withStorage),
+      /^ERR_QUORATE_STORAGE .*classic-level/,
+    )
+  })
+
+  for (const [format, minify] of [
+    ['esm', false],
+    ['cjs', false],
+    ['cjs', true],
+  ] as const) {
+    it(`runs in an application that esbuild bundles as ${format}${minify ? ', minified' : ''}`, async () => {
+      // The bundle runs in another folder, where no package is installed.
+      const elsewhere = new Application()
+      try {
+        const outfile = join(elsewhere.folder, format === 'esm' ? 'out.mjs' : 'out.cjs')
+        const entryPoints = [application.write('main.js', inMemory(false))]
+        const options = { bundle: true, platform: 'node', format, minify } as const
+        const { warnings } = await bundle({ entryPoints, outfile, ...options })
+        assert.deepEqual(warnings, [])
         assert.equal(
-          execFileSync(node, [command, '--version'], { encoding: 'utf8' }),
-          `${version}\n`,
+          execFileSync(process.execPath, [outfile], { encoding: 'utf8', timeout: 50_000 }),
+          'held\n',
         )
-      })
-
-      it('runs in memory, in a worker thread too', async () => {
-        for (const worker of [false, true]) {
-          assert.equal(await application.run(node, inMemory(worker)), 'held\n')
-        }
-      })
-
-      it("leaves V8's fast promises on, except for a job that needs async hooks", async () => {
-        const tripped = async (body: string, ...flags: string[]) => {
-          const trace = ['--trace-protector-invalidation', ...flags]
-          const output = await application.run(node, withLock(body), trace)
-          return output.match(/(?<=protector cell )Promise\w+/g) ?? []
-        }
-        const job = 'await lock(peer, "a").run(async () => {})'
-        if (major > 22) return assert.deepEqual(await tripped(job), [])
-        assert.deepEqual(await tripped('await (await lock(peer, "a").acquire()).release()'), [])
-        assert.deepEqual(await tripped(job, '--experimental-async-context-frame'), [])
-        assert.deepEqual(await tripped(job), ['PromiseHook'])
-      })
-
-      it('names the missing package when storage is asked for', async () => {
-        assert.match(
-          await application.run(node, withStorage),
-          /^ERR_QUORATE_STORAGE .*classic-level/,
-        )
-      })
-
-      for (const [format, minify] of [
-        ['esm', false],
-        ['cjs', false],
-        ['cjs', true],
-      ] as const) {
-        it(`runs in an application that esbuild bundles as ${format}${minify ? ', minified' : ''}`, async () => {
-          // The bundle runs in another folder, where no package is installed.
-          const elsewhere = new Application()
-          try {
-            const outfile = join(elsewhere.folder, format === 'esm' ? 'out.mjs' : 'out.cjs')
-            const entryPoints = [application.write('main.js', inMemory(false))]
-            const options = { bundle: true, platform: 'node', format, minify } as const
-            const { warnings } = await bundle({ entryPoints, outfile, ...options })
-            assert.deepEqual(warnings, [])
-            assert.equal(
-              execFileSync(node, [outfile], { encoding: 'utf8', timeout: 50_000 }),
-              'held\n',
-            )
-          } finally {
-            elsewhere.remove()
-          }
-        })
+      } finally {
+        elsewhere.remove()
       }
     })
   }
@@ -265,8 +247,7 @@ import { Cluster } from 'quorate/cluster'
 import { lock } from 'quorate/recipes'
 const require = createRequire(import.meta.url)
 const { name } = require('quorate/package.json')
-const major = process.versions.node.split('.')[0]
-console.log(major, name, require('quorate/recipes').lock === lock, typeof Cluster)
+console.log(name, require('quorate/recipes').lock === lock, typeof Cluster)
 `
 
 const inMemory = (worker: boolean) => `

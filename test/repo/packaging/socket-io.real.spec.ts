@@ -10,7 +10,6 @@ import { copySinglePackage } from '@quorate/tools/testing/shared-build'
 import { io } from 'socket.io-client'
 import { savePrograms, withTerminals } from '../docs/terminals.ts'
 import { Application } from './application.ts'
-import { nodes } from './nodes.ts'
 
 describe('The entry point quorate/socket.io', function () {
   this.timeout(120_000)
@@ -52,11 +51,9 @@ describe('The entry point quorate/socket.io', function () {
       }
     })
 
-    for (const { major, node } of nodes) {
-      it(`works with require on Node.js ${major}, and lets the process end`, async () => {
-        assert.equal(await application.run(node, requires), '[]\n')
-      })
-    }
+    it('works with require, and lets the process end', async () => {
+      assert.equal(await application.run(process.execPath, requires), '[]\n')
+    })
 
     it("passes a line between two processes of the guide's program, and from its script", () =>
       withTerminals(process.execPath, async (start) => {

@@ -4,22 +4,11 @@
  */
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import {
-  cpSync,
-  globSync,
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
+import { cpSync, globSync, lstatSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join } from 'node:path'
-import { nodes } from '../packaging/nodes.ts'
 
 const tools = 'packages/tools/src'
-const node22 = realpathSync(nodes[0]?.node ?? '')
 
 /** Like a program for glibc on Alpine, this one fails with ENOENT, because its loader is missing. */
 const withoutLoader = `
@@ -48,23 +37,29 @@ describe('where the pinned Node cannot run', () => {
     writeFileSync(join(clone, file), text, { mode: 0o755 })
   }
 
-  function run(script, install, { node = process.execPath, env = {} } = {}) {
+  function run(script, install, { env = {} } = {}) {
     write('bin/npx', `#!/bin/sh\n${install}`)
     const args = [join(tools, script), join(tools, 'packaging/single-package.ts')]
     const PATH = `${join(clone, 'bin')}${delimiter}${process.env.PATH}`
-    return spawnSync(node, args, { cwd: clone, env: { PATH, ...env }, encoding: 'utf8' })
+    return spawnSync(process.execPath, args, {
+      cwd: clone,
+      env: { PATH, ...env },
+      encoding: 'utf8',
+    })
   }
 
   for (const script of ['run.js', 'prepare.js']) {
     it(`${script} uses the user's Node, and removes the link that would hide it`, () => {
-      const { stdout, stderr } = run(script, withoutLoader, { node: node22 })
-      assert.equal(stdout.trim(), node22, stderr)
+      const { stdout, stderr } = run(script, withoutLoader)
+      assert.equal(stdout.trim(), process.execPath, stderr)
       assert.throws(() => lstatSync(join(clone, 'node_modules/.bin/node')), { code: 'ENOENT' })
     })
 
     it(`${script} uses the Node in QUORATE_NODE`, () => {
-      const { stdout, stderr } = run(script, withoutLoader, { env: { QUORATE_NODE: node22 } })
-      assert.equal(stdout.trim(), node22, stderr)
+      write('other-node', '#!/bin/sh\necho other')
+      const env = { QUORATE_NODE: join(clone, 'other-node') }
+      const { stdout, stderr } = run(script, withoutLoader, { env })
+      assert.equal(stdout.trim(), 'other', stderr)
     })
   }
 
@@ -78,7 +73,7 @@ describe('where the pinned Node cannot run', () => {
     const NODE_OPTIONS = `--import=data:text/javascript,process.execPath='${clone}/old-node'`
     const { status, stderr } = run('run.js', withoutLoader, { env: { NODE_OPTIONS } })
     assert.equal(status, 1)
-    assert.match(stderr, /does not run on this machine.* Install Node\.js 22\.18 or newer.*\n$/)
+    assert.match(stderr, /does not run on this machine.* Install Node\.js 26 or newer.*\n$/)
   })
 
   it('names a QUORATE_NODE that does not start', () => {

@@ -2,17 +2,16 @@
 import assert from 'node:assert/strict'
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync, symlinkSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { trackProcess } from '@quorate/test-support/leftovers'
-import { nodes } from '../packaging/nodes.ts'
 
 const runner = 'packages/tools/src/run.js'
 const { QUORATE_NODE: _, NODE_OPTIONS: __, ...env } = process.env
 const starts = {
   'the runner': [runner],
-  'the runner without execve, as on Node 20 and Windows': [
+  'the runner without execve, as on Windows': [
     '--import=data:text/javascript,delete process.execve',
     runner,
   ],
@@ -50,20 +49,18 @@ for (const [title, start] of Object.entries(starts)) {
     })
 
     it('runs the pinned Node', () => {
-      assert.match(run(['--version']).stdout, /^v24\./)
+      assert.match(run(['--version']).stdout, /^v26\./)
     })
 
-    it('runs the Node in QUORATE_NODE, also for child processes and for `using`', () => {
+    it('runs the Node in QUORATE_NODE, also for child processes', function () {
+      if (process.platform === 'win32') this.skip()
       const folder = mkdtempSync(join(tmpdir(), 'quorate-runner-'))
       try {
-        const file = join(folder, 'child.ts')
-        writeFileSync(
-          file,
-          'using _ = { [Symbol.dispose]: (): void => console.log(process.version) }',
-        )
-        const program = `child_process.spawnSync('node', [process.argv[1]], { stdio: 'inherit' })`
-        const { stdout, stderr } = run(['--eval', program, file], { QUORATE_NODE: nodes[0]?.node })
-        assert.match(stdout, /^v22\./, stderr)
+        const QUORATE_NODE = join(folder, 'node')
+        symlinkSync(process.execPath, QUORATE_NODE)
+        const program = `child_process.execSync('command -v node', { stdio: 'inherit' })`
+        const { stdout, stderr } = run(['--eval', program], { QUORATE_NODE })
+        assert.equal(stdout.trim(), QUORATE_NODE, stderr)
       } finally {
         rmSync(folder, { recursive: true })
       }

@@ -23,10 +23,8 @@ const newScope = () => new Scope('Quorate')
  */
 const root = processWide('rootScope', newScope)
 
-/** Whether `enterWith` writes its store to the current resource, as it does on Node 22. */
+/** Whether `enterWith` writes its store to the current resource, as it does with async hooks. */
 function storesStayInScope(): boolean {
-  // Trying it there would turn on async hooks, which slows all promises for good.
-  if (Number.parseInt(process.versions.node, 10) < 24) return true
   const [storage, scope] = [new AsyncLocalStorage(), newScope()]
   scope.runInAsyncScope(() => storage.enterWith(true))
   const stays = scope.runInAsyncScope(() => storage.getStore() === true)

@@ -11,7 +11,7 @@ import type { Socket } from 'node:net'
 import { type RealTimer, realTime } from '../async/real-time.ts'
 import { SocketMap } from './socket-map.ts'
 
-type HttpSocket = Socket & { readonly server?: Server; readonly parser?: unknown }
+type HttpSocket = Socket & { readonly parser?: unknown }
 
 const socketChannel = 'net.server.socket'
 const sweepMs = 50
@@ -59,7 +59,7 @@ export class Upgrades {
 
   readonly #onAccepted = (message: unknown): void => {
     const { socket } = message as { socket: HttpSocket }
-    const { server } = socket
+    const server = socket.server as Server | null
     if (server?.closeIdleConnections === undefined || this.#secureServers.has(server)) return
     // With TLS, the application gets another socket, after the handshake.
     if ('setSecureContext' in server) {

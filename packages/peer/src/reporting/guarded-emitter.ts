@@ -3,15 +3,6 @@ import { emitWarning } from '@quorate/runtime'
 import { detached } from '../async/async-context.ts'
 import { unknownEventWarning } from './unknown-event.ts'
 
-// The parameter types of `EventEmitter.emit`, which `@types/node` does not export.
-type EventName<K, Events> = Events extends [never] ? string | symbol : K | keyof Events
-type EventArguments<K, Events> = Events extends [never]
-  ? // biome-ignore lint/suspicious/noExplicitAny: it must be identical to Node's type
-    [...args: any[]]
-  : K extends keyof Events
-    ? Events[K]
-    : never
-
 export interface GuardedEmitterOptions<Events = Record<string, unknown[]>> {
   /**
    * Every event that is emitted, as `{ name: true }`. A listener for any other name then causes a
@@ -56,9 +47,9 @@ export class GuardedEmitter<
     this.#options = options
   }
 
-  /** @internal Users get the inherited signature, which differs between versions of Node's types. */
-  override emit<K>(name: EventName<K, Events>, ...args: EventArguments<K, Events>): boolean {
-    const listeners = (this as EventEmitter).rawListeners(name as string)
+  /** @internal Users get the inherited signature, which knows the events. */
+  override emit(name: string | symbol, ...args: unknown[]): boolean {
+    const listeners = (this as EventEmitter).rawListeners(name)
     for (const listener of listeners) detached(() => this.#call(String(name), listener, args))
     return listeners.length > 0
   }

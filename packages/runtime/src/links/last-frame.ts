@@ -20,7 +20,7 @@ export function readLastFrame(frame: Uint8Array): Uint8Array | undefined {
 /** Calls back when a FIN arrives, before libp2p handles it. */
 export function onFin(socket: Socket, callback: () => void): void {
   socket.prependOnceListener('end', () => {
-    // Node 22 also reports an RST as the end if it arrives together with data. A write fails after it.
+    // libuv can report an RST as the end if it arrives together with data. A write fails after it.
     if (socket.writable) socket.write('')
     if (socket.writable) callback()
   })

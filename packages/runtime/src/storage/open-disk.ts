@@ -211,7 +211,7 @@ async function start(
     if (await storage.settled()) return await closeFiles()
     store.warnOfStalledStop()
     // An unresponsive disk cannot be closed either. If it recovers, the files must not be left to the
-    // garbage collector: from Node 25 on, that ends the process.
+    // garbage collector, which would end the process.
     void storage.idle().then(closeFiles)
   }
   const { privateKey, boot } = identity

@@ -59,7 +59,9 @@ export async function bundle(bundling: Bundling): Promise<readonly string[]> {
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node22',
+    target: 'node26',
+    // Node 22 parses every module before it runs the check of its version, and lacks this syntax.
+    supported: { using: false },
     metafile: true,
     write: false,
     logLevel: 'warning',

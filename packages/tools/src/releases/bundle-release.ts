@@ -44,7 +44,7 @@ export async function bundleRelease(
     splitting: true,
     format: 'esm',
     platform: 'node',
-    target: 'node22',
+    target: 'node26',
     logLevel: 'error',
   })
   // A peer finds its worker thread through this manifest. `--version` reads it too.

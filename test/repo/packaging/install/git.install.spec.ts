@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { nodes } from '../nodes.ts'
 import { describeInstall } from './installed-package.ts'
 import { commitWorkingTree, pnpmAdd, withNpm } from './package-managers.ts'
 
@@ -20,18 +19,18 @@ describe('Installing from a git URL', function () {
 
   after(() => rmSync(repository, { recursive: true, force: true }))
 
-  describeInstall('with npm 12 on Node.js 22, for production', (cwd) =>
+  describeInstall('with npm 12, for production', (cwd) =>
     withNpm(12, `npm install --omit=dev ${url} --allow-git=root`, {
       cwd,
-      node: nodes[0]?.node,
+      node: process.execPath,
       env: { NODE_ENV: 'production' },
     }),
   )
 
-  describeInstall('with pnpm on Node.js 24', (cwd) =>
+  describeInstall('with pnpm', (cwd) =>
     pnpmAdd([url, `--allow-build=quorate@${url}`, '--allow-build=classic-level'], {
       cwd,
-      node: nodes[1]?.node,
+      node: process.execPath,
     }),
   )
 })

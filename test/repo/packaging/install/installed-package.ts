@@ -4,7 +4,6 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '@quorate/tools/root.js'
 import { Application, lockOnDisk } from '../application.ts'
-import { nodes } from '../nodes.ts'
 
 /** @param install Installs the package into the empty project in `cwd`. */
 export function describeInstall(title: string, install: (cwd: string) => Promise<void>): void {
@@ -51,13 +50,11 @@ export function describeInstall(title: string, install: (cwd: string) => Promise
       assert.match(await application.run(process.execPath, imports.join('\n')), /leads now/)
     })
 
-    for (const { major, node } of nodes) {
-      it(`takes a lock with storage on Node.js ${major}, in a worker thread too`, async () => {
-        assert.equal(await application.run(node, lockOnDisk), 'held\nheld\n')
-      })
+    it('takes a lock with storage, in a worker thread too', async () => {
+      assert.equal(await application.run(process.execPath, lockOnDisk), 'held\nheld\n')
+    })
 
-      it(`runs the README's example on Node.js ${major}, and two processes outlive the leader`, () =>
-        application.assertSurvivesLeaderCrash(node))
-    }
+    it("runs the README's example, and two processes outlive the leader", () =>
+      application.assertSurvivesLeaderCrash(process.execPath))
   })
 }

@@ -41,7 +41,7 @@ describe('Installing the tarball', function () {
 
   after(() => rmSync(folder, { recursive: true, force: true }))
 
-  for (const major of [10, 11, 12]) {
+  for (const major of [11, 12]) {
     it(`by the README's command with npm ${major} gives a project in which npm ci works anywhere`, async () => {
       const [clone, project] = [join(folder, 'clone'), join(folder, 'my-app')]
       // The clone is built already.

@@ -104,7 +104,7 @@ export function takeOverWrites(
 export function isSettled(connection: Connection, stream: Stream): boolean {
   const layers = layersOf(connection)
   if (layers === undefined || layers.socket.writableLength > 0) return false
-  const isUpdateDue = (stream as YamuxStream).sendWindowCapacity < streamWindowBytes / 2
+  const isUpdateDue = (stream as YamuxStream).sendWindowCapacity <= streamWindowBytes / 2
   return !isUpdateDue && [stream, layers.noise, layers.tcp].every(canWrite)
 }
 

@@ -2,15 +2,11 @@
  * yamux answers every ping, stream opening and data frame, and libp2p answers every protocol
  * proposal, with no rate limit. An answer costs far more than the request, and unread answers pile
  * up locally. Quorate peers send few requests, so this patch disconnects a peer that sends many.
- *
- * It also limits the frame size, because yamux buffers a frame of any declared length.
  */
 
 import type { Stream, StreamMuxer, StreamMuxerFactory } from '@libp2p/interface'
 import { realClock } from '../../clock.ts'
 import { TokenBucket } from '../../net/token-bucket.ts'
-import { streamWindowBytes } from '../transport.ts'
-import { withFewerWindowUpdates } from './fewer-window-updates.ts'
 import { required } from './required.ts'
 
 /**
@@ -25,19 +21,13 @@ export const maxAnswers = 16
 /** The flag that marks a request: a ping or a new stream. */
 const syn = 1
 
-/** The largest valid frame: a header and one full stream window. */
-const maxFrameBytes = 12 + streamWindowBytes
-
 /** yamux's private read handlers. */
 interface Reader {
-  onData?: (data: { readonly byteLength: number }) => void
-  /** Buffers an incomplete frame. */
-  readonly decoder?: { readonly buffer?: { readonly byteLength: number } }
   handleFrame?: (frame: { readonly header: { readonly flag: number } }) => void
   onRemoteStream?: (stream: Stream) => void
 }
 
-/** Patches a muxer to end the connection on too many requests or an oversized frame. */
+/** Patches a muxer to end the connection on too many requests. */
 export function withBounds<Components>(
   create: (components: Components) => StreamMuxerFactory,
 ): (components: Components) => StreamMuxerFactory {
@@ -53,8 +43,6 @@ function bound(muxer: StreamMuxer): StreamMuxer {
   const reader = muxer as Reader
   const handleFrame = required(reader.handleFrame, "yamux's handleFrame").bind(muxer)
   const onRemoteStream = required(reader.onRemoteStream, "yamux's onRemoteStream").bind(muxer)
-  const onData = required(reader.onData, "yamux's onData").bind(muxer)
-  required(reader.decoder?.buffer, "yamux's decoder buffer")
   const questions = new TokenBucket(realClock, maxRequestsPerSecond)
   reader.handleFrame = (frame) => {
     const isQuestion = (frame.header.flag & syn) !== 0
@@ -63,13 +51,7 @@ function bound(muxer: StreamMuxer): StreamMuxer {
       throw new Error('the other side exceeded the request rate limit')
     handleFrame(frame)
   }
-  reader.onData = (data) => {
-    onData(data)
-    const gathered = reader.decoder?.buffer?.byteLength ?? 0
-    if (gathered > maxFrameBytes) throw new Error('a frame is longer than a window')
-  }
   reader.onRemoteStream = (stream) => {
-    withFewerWindowUpdates(stream)
     limitAnswers(stream, () => true)
     onRemoteStream(stream)
   }

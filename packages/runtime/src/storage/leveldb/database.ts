@@ -26,7 +26,7 @@ export async function loadDatabase(
 function remedyFor(cause: unknown): string {
   const { code } = Object(cause) as NodeJS.ErrnoException
   if (code === 'ERR_DLOPEN_DISABLED' || code === 'ERR_ACCESS_DENIED') {
-    return 'under `node --permission`, pass --allow-addons, and --allow-fs-read for node_modules and /etc/alpine-release'
+    return 'run without `node --permission`, which also forbids the fsync that storage needs'
   }
   if (isSingleExecutable()) return "run `npm install classic-level` in the executable's folder"
   return (

@@ -415,7 +415,7 @@ describe('the journal', function () {
     assert.equal(await firstByte(), 7)
   })
 
-  // From Node 25 on, a file handle that is left to the garbage collector ends the process.
+  // A file handle that is left to the garbage collector ends the process.
   it('is closed, and its directory released, when a write that stalled during the stop ends', async () => {
     let stall: PromiseWithResolvers<void> | undefined
     watchJournal(() => stall?.promise)
