@@ -7,7 +7,7 @@ import {
 } from '@quorate/election'
 import { lanTiming, type PeerId, type Term } from '@quorate/kernel'
 import { decode, encode, type StateMessage } from '@quorate/replicated-state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Cluster } from '../src/cluster.ts'
 import type { ClusterEffect, ClusterInput } from '../src/contract/cluster.ts'
 import { encodeSettings } from '../src/settings/settings.ts'
@@ -262,7 +262,7 @@ describe('pubsub frames', () => {
     assert.ok(!bench.marks.includes('frame-of-earlier-boot'))
   })
 
-  it('withstands arbitrary published bytes', () => {
+  it('withstands arbitrary published bytes', async () => {
     const bench = new Bench().receive('b', probe(5))
     const whole = encodeFrame({ clusterId, bootCounter: 1, parts: [probe(5), probe(6)] })
     const bytes = fc.oneof(
@@ -275,7 +275,7 @@ describe('pubsub frames', () => {
       }),
     )
     const inputs = fc.tuple(fc.constantFrom('a', 'b', 'c', 'stranger'), bytes)
-    fc.assert(
+    await fc.assert(
       fc.property(inputs, ([from, message]) => {
         bench.input({ type: 'gossip', from, bytes: message })
       }),

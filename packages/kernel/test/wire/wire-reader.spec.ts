@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { WireReader, WireWriter } from '../../src/index.ts'
 
 /** Each kind of value, with the type of a field that holds it. */
@@ -39,8 +39,8 @@ const value64 = (value: number): Value => ({ kind: 'uint64Number', type: 0, valu
 const read = (reader: WireReader, { kind }: Value) => reader[kind as 'bool']()
 
 describe('the reader of messages', () => {
-  it('reads or skips each written value, and stops at its end', () => {
-    fc.assert(
+  it('reads or skips each written value, and stops at its end', async () => {
+    await fc.assert(
       fc.property(fc.array(value), (values) => {
         const bytes = written(values)
         const reader = new WireReader(bytes)
@@ -54,8 +54,8 @@ describe('the reader of messages', () => {
     )
   })
 
-  it('throws when a value extends past the end', () => {
-    fc.assert(
+  it('throws when a value extends past the end', async () => {
+    await fc.assert(
       fc.property(value, fc.nat(), (each, cut) => {
         const bytes = written([each])
         const reader = new WireReader(bytes.subarray(0, cut % bytes.length))

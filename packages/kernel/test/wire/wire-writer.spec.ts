@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { encodeMessage, WireWriter } from '../../src/index.ts'
 
 type Field =
@@ -94,10 +94,10 @@ const { message: fields } = fc.letrec<{ field: Field; message: readonly Field[] 
 describe('the writer of messages', function () {
   this.timeout(30_000)
 
-  it('matches the reference encoder, for any nesting and position in memory', () => {
+  it('matches the reference encoder, for any nesting and position in memory', async () => {
     const writer = new WireWriter()
     const written: [Uint8Array, readonly Field[]][] = []
-    fc.assert(
+    await fc.assert(
       fc.property(fields, (message) => {
         writer.begin()
         write(writer, message)
@@ -112,7 +112,7 @@ describe('the writer of messages', function () {
     }
   })
 
-  it('puts long byte fields in their places, at any depth', () => {
+  it('puts long byte fields in their places, at any depth', async () => {
     const long = fc
       .tuple(fc.constantFrom(4_095, 4_096, 16_380, 40_000), fc.nat(255))
       .map(([length, first]): Field => ({ kind: 'bytes', value: counting(length, first) }))
@@ -122,7 +122,7 @@ describe('the writer of messages', function () {
         .array(fc.oneof(long, short, inner), { maxLength: 3 })
         .map((value): Field => ({ kind: 'message', value }))
     const writer = new WireWriter()
-    fc.assert(
+    await fc.assert(
       fc.property(around(around(around(short))), (message) => {
         assertBytes(encoded(writer, [message]), [message])
       }),
@@ -140,7 +140,7 @@ describe('the writer of messages', function () {
     assert.notEqual(encoded(writer, enclosing(entry, 4)).buffer, entry.buffer)
   })
 
-  it('never changes a message by nesting it, or a part of it, in others', () => {
+  it('never changes a message by nesting it, or a part of it, in others', async () => {
     const step = fc.record({
       source: fc.nat(),
       cut: fc.constantFrom(0, 0, 0, 1, 5),
@@ -159,7 +159,7 @@ describe('the writer of messages', function () {
       }
       for (const [bytes, wanted] of written) assertBytes(bytes, wanted)
     })
-    fc.assert(property, { numRuns: 15 })
+    await fc.assert(property, { numRuns: 15 })
   })
 
   it('writes a lone surrogate as three bytes, which do not decode to a character', () => {

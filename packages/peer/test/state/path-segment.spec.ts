@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { pathProblem } from '@quorate/replicated-state'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { pathSegment } from '../../src/state/path-segment.ts'
 
 /** Applications have stored keys under these names. Never edit a row to make the test pass. */
@@ -47,22 +47,22 @@ describe('pathSegment', () => {
     for (const [text, segment] of stored) assert.equal(pathSegment(text), segment)
   })
 
-  it('gives one valid segment of at most 200 bytes', () => {
+  it('gives one valid segment of at most 200 bytes', async () => {
     const isValid = (text) => {
       const segment = pathSegment(text)
       assert.equal(pathProblem(`/${segment}`), undefined)
       assert.ok(!segment.includes('/') && Buffer.byteLength(segment) <= 200, segment)
     }
     const examples = [[''], ['\ud83c'.repeat(1_000)], ['x'.repeat(10_000_000)]]
-    fc.assert(fc.property(text, isValid), { seed: 1, numRuns: 2_000, examples })
+    await fc.assert(fc.property(text, isValid), { seed: 1, numRuns: 2_000, examples })
   })
 
-  it('gives different segments for different texts, also for texts that look like segments', () => {
+  it('gives different segments for different texts, also for texts that look like segments', async () => {
     const ends = ['', ...pieces].flatMap((a) => ['', ...pieces].map((b) => a + b))
     const texts = ['', 'x'.repeat(197), 'x'.repeat(300)].flatMap((start) =>
       ends.map((end) => start + end),
     )
-    texts.push(...fc.sample(text, { seed: 2, numRuns: 1_000 }))
+    texts.push(...(await fc.sample(text, { seed: 2, numRuns: 1_000 })))
     const all = new Set([...texts, ...texts.map(pathSegment)])
     assert.equal(new Set([...all].map(pathSegment)).size, all.size)
   })

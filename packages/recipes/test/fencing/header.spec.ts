@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   FencingGuard,
   fencingHeader,
@@ -9,8 +9,8 @@ import {
 } from '../../src/fencing/header.ts'
 
 describe('the token in a header', () => {
-  it('is read as it was written', () => {
-    fc.assert(
+  it('is read as it was written', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 63n - 1n }), (token) => {
         const headers = new Headers(fencingHeaders(token))
         assert.equal(parseFencingToken(headers.get('Fencing-Token')), token)
@@ -18,7 +18,7 @@ describe('the token in a header', () => {
     )
   })
 
-  it('parses anything else as undefined, without throwing', () => {
+  it('parses anything else as undefined, without throwing', async () => {
     const wrong = [
       undefined,
       null,
@@ -36,7 +36,7 @@ describe('the token in a header', () => {
     for (const value of [...wrong, String(2n ** 63n), '9'.repeat(10_000)]) {
       assert.equal(parseFencingToken(value), undefined, String(value).slice(0, 20))
     }
-    fc.assert(fc.property(fc.string(), (text) => void parseFencingToken(text)))
+    await fc.assert(fc.property(fc.string(), (text) => void parseFencingToken(text)))
   })
 
   it('is not sent if invalid', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { KeyValue } from '@quorate/peer'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { decodeTag, encodeTag, listContenders, tagOf } from '../../src/locks/contenders.ts'
 
 const tag = { attempt: 'a', peer: { id: 'p', name: 'n' }, since: 5, permits: 2 }
@@ -56,16 +56,16 @@ describe('contenders in a wait queue', () => {
     assert.deepEqual(decodeTag(encodeTag(tag)), tag)
   })
 
-  it('an invalid tag decodes as undefined, without throwing', () => {
+  it('an invalid tag decodes as undefined, without throwing', async () => {
     for (const text of ['', 'null', '5', '[]', '{}', '{"attempt":"a","peer":null,"since":1}']) {
       assert.equal(decodeTag(new TextEncoder().encode(text)), undefined, text)
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         decodeTag(bytes)
       }),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.json(), (json) => {
         assert.equal(decodeTag(new TextEncoder().encode(json)), undefined)
       }),

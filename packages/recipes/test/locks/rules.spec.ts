@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import {
   type Contender,
   exclusive,
@@ -54,7 +54,7 @@ describe('rules of a queue', () => {
     fc.integer({ min: 1, max: 4 }).map((permits) => () => upTo(permits)),
   )
 
-  it('a removal never revokes another hold, and wakes every new holder', () => {
+  it('a removal never revokes another hold, and wakes every new holder', async () => {
     const property = fc.property(anyModes, anyRules, fc.nat(), (modes, of, at) => {
       const queue = queueOf(modes)
       const gone = queue[at % queue.length] as Contender
@@ -68,14 +68,14 @@ describe('rules of a queue', () => {
       }
       assert.ok(after.length > 0 || left.length === 0, 'a non-empty queue has a holder')
     })
-    fc.assert(property, { numRuns: 2_000 })
+    await fc.assert(property, { numRuns: 2_000 })
   })
 
-  it('a writer holds alone', () => {
+  it('a writer holds alone', async () => {
     const property = fc.property(anyModes, (modes) => {
       const held = holders(queueOf(modes), (mode) => rules[mode] ?? exclusive)
       assert.ok(held.length === 1 || held.every(({ mode }) => mode === 'read'))
     })
-    fc.assert(property)
+    await fc.assert(property)
   })
 })

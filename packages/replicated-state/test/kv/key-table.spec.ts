@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type KeyList, KeyTable, type KeyValue } from '../../src/kv/key-table.ts'
 
 const persistent = { owner: undefined, isContainer: false, ttlMs: undefined, expiresAt: undefined }
@@ -28,7 +28,7 @@ describe('the table of keys', () => {
     assert.equal(put(50_000).buffer.byteLength, 50_000)
   })
 
-  it('is a map in creation order whose lists stay unchanged, over many pages', () => {
+  it('is a map in creation order whose lists stay unchanged, over many pages', async () => {
     const step = fc.record({
       name: fc.nat(150),
       bytes: fc.constantFrom(undefined, 0, 1, 100, 456, 511, 512, 513),
@@ -58,7 +58,7 @@ describe('the table of keys', () => {
       const valueBytes = [...model.values()].reduce((sum, { value }) => sum + value.length, 0)
       assert.equal(table.valueBytes, valueBytes)
     })
-    fc.assert(property, { numRuns: 20, endOnFailure: true })
+    await fc.assert(property, { numRuns: 20, endOnFailure: true })
   })
 
   it('keeps every number of a key exactly', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { KeysHash } from '../../src/kv/keys-hash.ts'
 import { atOnce } from '../../src/kv/sliced.ts'
 import { StateCopy } from '../../src/kv/state-copy.ts'
@@ -37,7 +37,7 @@ function hashOf(copy) {
 const set = (path, value = Uint8Array.of(1)) => ({ type: 'set', path, value })
 
 describe('the hash of the keys', () => {
-  it('equals at every index that of a peer that started there from a snapshot', () => {
+  it('equals at every index that of a peer that started there from a snapshot', async () => {
     const path = fc.constantFrom('/a', '/a/é', '/a/b/c', '/b')
     const value = fc.constantFrom(0, 3, 500, 600).map((size) => new Uint8Array(size).fill(size))
     const step = fc.oneof(
@@ -62,7 +62,7 @@ describe('the hash of the keys', () => {
       assert.equal(hash.at(hash.firstIndex - 1), undefined)
       assert.equal(hash.at(copy.last.index + 1), undefined)
     })
-    fc.assert(property, { seed: 1, numRuns: 30 })
+    await fc.assert(property, { seed: 1, numRuns: 30 })
   })
 
   it('differs with a path, a bit of a value, an owner, the order of writes or the revision', () => {

@@ -1,6 +1,6 @@
 /** Ranges of children and pages of a subtree equal the same part of a full, sorted listing. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readSubtree } from '../../src/kv/subtree.ts'
 import { Tree } from '../../src/kv/tree.ts'
 
@@ -14,7 +14,7 @@ function treeOf(paths: readonly string[], value = new Uint8Array(0)): Tree {
 const maybe = <T>(arbitrary: fc.Arbitrary<T>) => fc.option(arbitrary, { nil: undefined })
 
 describe('ranges', () => {
-  it('of children are right across blocks, after insertions and deletions in any order', () => {
+  it('of children are right across blocks, after insertions and deletions in any order', async () => {
     const all = Array.from({ length: 3_000 }, (_, i) => `${(i * 7_919) % 3_001}`)
     const tree = treeOf(all.map((name) => `/a/${name}`))
     const isKept = (name: string) => !name.startsWith('1') && !name.endsWith('3')
@@ -36,10 +36,10 @@ describe('ranges', () => {
       )
       assert.equal(tree.countChildren('/a', range), between.length)
     })
-    fc.assert(property, { seed: 1 })
+    await fc.assert(property, { seed: 1 })
   })
 
-  it('of a subtree follow the order of a watch snapshot', () => {
+  it('of a subtree follow the order of a watch snapshot', async () => {
     // '-' sorts before the slash, so the order differs from that of the paths as strings.
     const anyPath = fc
       .array(fc.constantFrom('a', 'a-', 'b'), { minLength: 1, maxLength: 3 })
@@ -73,7 +73,7 @@ describe('ranges', () => {
         })
       },
     )
-    fc.assert(property, { seed: 1, numRuns: 500 })
+    await fc.assert(property, { seed: 1, numRuns: 500 })
   })
 
   it('of a subtree cover a wide level, and end early when the values are large', () => {

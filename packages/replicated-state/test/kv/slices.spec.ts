@@ -1,6 +1,6 @@
 /** Entries that delete many keys are applied in slices, and still appear at once. */
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Operation, Step } from '../../src/kv/operation.ts'
 import { atOnce, sorted } from '../../src/kv/sliced.ts'
 import { StateCopy } from '../../src/kv/state-copy.ts'
@@ -72,7 +72,7 @@ describe('an entry that is applied in slices', () => {
     fc.array(anyStep, { minLength: 1, maxLength: 4 }),
   )
 
-  it('is invisible until its last slice, and then equals one applied at once', () => {
+  it('is invisible until its last slice, and then equals one applied at once', async () => {
     let pauses = 0
     const property = fc.property(
       fc.array(anyCreate, { minLength: 8, maxLength: 30 }),
@@ -95,7 +95,7 @@ describe('an entry that is applied in slices', () => {
         assert.deepEqual(encodeSnapshot(sliced), encodeSnapshot(whole))
       },
     )
-    fc.assert(property, { seed: 1, numRuns: 200 })
+    await fc.assert(property, { seed: 1, numRuns: 200 })
     assert.ok(pauses > 500, `${pauses} pauses`)
   })
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { KeysHash } from '../../src/kv/keys-hash.ts'
 import { atOnce } from '../../src/kv/sliced.ts'
 import { largestFolders } from '../../src/kv/usage.ts'
@@ -114,7 +114,7 @@ const hashAt = (hash, index) => finish(hash, () => !hash.hasWork).at(index)
 describe('the queues of two copies', function () {
   this.timeout(60_000)
 
-  it('are equal if one was rebuilt from a snapshot at any point, and stay equal', () => {
+  it('are equal if one was rebuilt from a snapshot at any point, and stay equal', async () => {
     const check = (numbers, storeBytes) => {
       const pick = (...choices) => choices[numbers.next().value % choices.length]
       const bench = new Bench({ storeBytes })
@@ -137,8 +137,11 @@ describe('the queues of two copies', function () {
         assert.equal(hashAt(new KeysHash(other), index), hashAt(hash, index) ?? 'none')
       }
     }
-    const numbers = fc.noShrink(fc.noBias(fc.infiniteStream(fc.nat(), { noHistory: true })))
-    fc.assert(fc.property(numbers, fc.constantFrom(8_000, 1e6), check), { seed: 1, numRuns: 40 })
+    const numbers = fc.noShrink(fc.noBias(fc.iterator(fc.nat(), { minLength: Infinity })))
+    await fc.assert(fc.property(numbers, fc.constantFrom(8_000, 1e6), check), {
+      seed: 1,
+      numRuns: 40,
+    })
   })
 
   it('have different hashes if one byte of an item differs', () => {

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Rope } from '../../src/snapshot/rope.ts'
 
 describe('a rope', () => {
-  it('reads as its pieces would if they were joined, in any order', () => {
+  it('reads as its pieces would if they were joined, in any order', async () => {
     const reads = fc.array(fc.tuple(fc.nat(60), fc.nat(30)))
     const property = fc.property(fc.array(fc.uint8Array()), reads, (pieces, reads) => {
       const rope = new Rope(pieces)
@@ -14,6 +14,6 @@ describe('a rope', () => {
         assert.deepEqual(rope.range(from, from + count), joined.subarray(from, from + count))
       }
     })
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 })

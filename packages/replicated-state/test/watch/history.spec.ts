@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { ChangeBatch } from '../../src/kv/edit.ts'
 import { bytesOf, weighed } from '../../src/watch/feed.ts'
 import { WatchHistory } from '../../src/watch/history.ts'
 
 describe('the history of changes', () => {
-  it('returns the latest batches that fit its bounds unchanged, over many pages', () => {
+  it('returns the latest batches that fit its bounds unchanged, over many pages', async () => {
     const change = fc.record({
       type: fc.constantFrom('create', 'update', 'delete'),
       path: fc.constantFrom('/a', '/b'),
@@ -39,7 +39,7 @@ describe('the history of changes', () => {
         assert.equal(again?.changes[0], reported[0]?.changes[0], 'watches that resume share it')
       }
     })
-    fc.assert(property, { numRuns: 20, endOnFailure: true })
+    await fc.assert(property, { numRuns: 20, endOnFailure: true })
   })
 })
 
