@@ -1,4 +1,4 @@
-<!-- The jars of Kafka's broker and clients. `.ci/install-programs` downloads them. -->
+<!-- The jars of Kafka 3, the last version that uses ZooKeeper. `.ci/install-programs` downloads them. -->
 <project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>quorate.test</groupId>
@@ -8,7 +8,7 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka_2.13</artifactId>
-      <version>3.9.1</version>
+      <version>3.9.2</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
