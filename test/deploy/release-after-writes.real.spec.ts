@@ -11,7 +11,6 @@ import { until } from '@quorate/test-support/until'
 import { createPeer, type Peer, type PeerOptions } from 'quorate'
 import { lock } from 'quorate/recipes'
 import { exampleStarter, type Launch } from '../examples/example-process.ts'
-import { nodes } from '../repo/packaging/nodes.ts'
 import { Pm2 } from './pm2.ts'
 
 const program = fileURLToPath(new URL('writing-program.ts', import.meta.url))
@@ -19,7 +18,6 @@ const program = fileURLToPath(new URL('writing-program.ts', import.meta.url))
 interface Setup {
   readonly own?: Partial<PeerOptions> & {
     hasFastify?: boolean
-    hasEpoll?: boolean
     platform?: string
   }
   readonly launch?: Partial<Launch>
@@ -97,17 +95,15 @@ describe('releaseOnExit with work pending', function () {
     assert.equal(marks['frame-unreadable'] ?? marks['datagram-dropped-malformed'], undefined)
   }
 
-  for (const { major, node } of nodes) {
-    it(`frees the lock after a queued write on Node ${major}`, () =>
-      assertAtOnce('queued-write', { launch: { runtime: node } }))
-  }
+  it('frees the lock after a queued write', () => assertAtOnce('queued-write'))
 
   it('frees the lock after the write of a later exit listener', () =>
     assertAtOnce('later-listener'))
 
-  it("frees the lock over QUIC, whose library's event loop is no thread", () => {
+  it('waits over QUIC, and says so', () => {
     const own = { transport: 'quic' } as const
-    return assertAtOnce('throw', { own, createVoter: (rest) => createPeer({ ...rest, ...own }) })
+    const createVoter: typeof createPeer = (rest) => createPeer({ ...rest, ...own })
+    return assertWaits('throw', { own, createVoter }, /frees no locks, because .* is 'quic'/)
   })
 
   it('frees the lock beside an idle thread', () => assertAtOnce('idle-thread'))
@@ -150,14 +146,19 @@ describe('releaseOnExit with work pending', function () {
       /^Warning: .* with a child process pending/m,
     ))
 
-  it('waits with `worker: true` on Node 26, which hides a queued write', () => {
-    const launch = { runtime: nodes.find(({ major }) => major === 26)?.node ?? '' }
-    return assertWaits(
+  it('waits with `worker: true`, and says so', () =>
+    assertWaits(
       'queued-write',
-      { own: { worker: true }, launch },
-      /may hide a pending file request/,
-    )
-  })
+      { own: { worker: true } },
+      /frees no locks, because with worker: true/,
+    ))
+
+  it('waits with io_uring, and says so', () =>
+    assertWaits(
+      'throw',
+      { launch: { env: { UV_USE_IO_URING: '1' } } },
+      /frees no locks, because with UV_USE_IO_URING/,
+    ))
 
   it('keeps the links of a process that survives its exit listeners until the timeout', async () => {
     const { isAtOnce, output } = await handOver('survive')
@@ -165,34 +166,25 @@ describe('releaseOnExit with work pending', function () {
     assert.ok(Number(/stopped after (\d+) ms/.exec(output)?.[1]) >= 4_900, output)
   })
 
-  for (const worker of [false, true]) {
-    it(`frees the lock after an uncaught EMFILE, with \`worker: ${worker}\``, () => {
-      const launch = { prefix: ['sh', '-c', 'ulimit -n 512 && exec "$@"', 'sh'] }
-      return assertAtOnce('descriptor-leak', { own: { worker }, launch })
-    })
-  }
+  it('frees the lock after an uncaught EMFILE', () => {
+    const launch = { prefix: ['sh', '-c', 'ulimit -n 512 && exec "$@"', 'sh'] }
+    return assertAtOnce('descriptor-leak', { launch })
+  })
 
-  it('frees the lock with `worker: true` outside Linux', () =>
-    assertAtOnce('throw', { own: { worker: true, platform: 'darwin' } }))
-
-  it("frees the lock with `worker: true` beside a library's epoll descriptor", () =>
-    assertAtOnce('throw', { own: { worker: true, hasEpoll: true } }))
+  it('frees the lock outside Linux', () => assertAtOnce('throw', { own: { platform: 'darwin' } }))
 
   describe('is not set, and the voter believes refusals about a holder with `worker: true`', () => {
     const createVoter: typeof createPeer = (options) =>
       createPeer({ ...options, crashEvidence: undefined })
     const own = { worker: true, releaseOnExit: false, crashEvidence: undefined }
 
-    for (const { major, node } of nodes) {
-      it(`moves the lock only after a queued write on Node ${major}`, () =>
-        handOver('queued-write', { own, createVoter, launch: { runtime: node } }))
+    it('moves the lock only after a queued write', () =>
+      handOver('queued-write', { own, createVoter }))
 
-      it(`moves the lock only after the write of an error handler that throws on Node ${major}`, async () => {
-        const setup = { own, createVoter, launch: { runtime: node } }
-        const { output } = await handOver('throw-in-handler', setup)
-        assert.match(output, /throw new Error\('a bug'\)/, 'Node still shows the faulty line')
-      })
-    }
+    it('moves the lock only after the write of an error handler that throws', async () => {
+      const { output } = await handOver('throw-in-handler', { own, createVoter })
+      assert.match(output, /throw new Error\('a bug'\)/, 'Node still shows the faulty line')
+    })
 
     for (const ending of ['exit', 'throw']) {
       it(`moves the lock only after a queued write if an earlier listener ${ending}s`, () =>
@@ -244,7 +236,7 @@ describe('releaseOnExit with work pending', function () {
 
 describe('the check for pending work', () => {
   const source = new URL('../../packages/runtime/src/exit/pending-work.ts', import.meta.url)
-  const found = async (node: string, work: string) => {
+  const found = async (work: string) => {
     const program = `
       import fs from 'node:fs'
       import { devNull } from 'node:os'
@@ -253,41 +245,25 @@ describe('the check for pending work', () => {
       ${work}
       fs.writeSync(1, pendingWork(new Set()))`
     const args = ['--input-type=module', '--eval', program]
-    return (await promisify(execFile)(node, args, { timeout: 10_000 })).stdout
+    return (await promisify(execFile)(process.execPath, args, { timeout: 10_000 })).stdout
   }
 
-  for (const { major, node } of nodes) {
-    it(`does not wait for a thread in a native call on Node ${major}`, async () => {
-      const directory = mkdtempSync(join(tmpdir(), 'quorate-release-'))
-      const pipe = JSON.stringify(join(directory, 'pipe'))
-      // The read returns only after the check, so a check that waits for the thread never ends.
-      const thread = `process.getBuiltinModule('fs').readFileSync(${pipe}, 'utf8')`
-      const block = `
-        new (await import('node:worker_threads')).Worker(${JSON.stringify(thread)}, { eval: true })
-        const writer = await fs.promises.open(${pipe}, 'w')
-        await new Promise(setImmediate)
-        setImmediate(() => writer.close())`
-      try {
-        await promisify(execFile)('mkfifo', [JSON.parse(pipe)])
-        assert.equal(await found(node, `watchPendingWork(); ${block}`), 'a thread')
-        assert.equal(await found(node, `${block}; watchPendingWork()`), 'a thread')
-      } finally {
-        rmSync(directory, { recursive: true })
-      }
-    })
-
-    const isTrusted = major < 26
-    it(`${isTrusted ? 'sees a writeFile' : 'is not trusted'} on Node ${major}`, async () => {
-      assert.equal(await found(node, ''), isTrusted ? 'none' : 'unchecked')
-      for (const work of [
-        "fs.writeFile(devNull, 'x', () => {})",
-        "fs.promises.writeFile(devNull, 'x')",
-      ]) {
-        assert.match(
-          await found(node, work),
-          isTrusted ? /^a file request$/ : /^(a file request|unchecked)$/,
-        )
-      }
-    })
-  }
+  it('does not wait for a thread in a native call', async () => {
+    const directory = mkdtempSync(join(tmpdir(), 'quorate-release-'))
+    const pipe = JSON.stringify(join(directory, 'pipe'))
+    // The read returns only after the check, so a check that waits for the thread never ends.
+    const thread = `process.getBuiltinModule('fs').readFileSync(${pipe}, 'utf8')`
+    const block = `
+      new (await import('node:worker_threads')).Worker(${JSON.stringify(thread)}, { eval: true })
+      const writer = await fs.promises.open(${pipe}, 'w')
+      await new Promise(setImmediate)
+      setImmediate(() => writer.close())`
+    try {
+      await promisify(execFile)('mkfifo', [JSON.parse(pipe)])
+      assert.equal(await found(`watchPendingWork(); ${block}`), 'no child process')
+      assert.equal(await found(`${block}; watchPendingWork()`), 'no child process')
+    } finally {
+      rmSync(directory, { recursive: true })
+    }
+  })
 })

@@ -59,8 +59,8 @@ describe('releaseOnExit without crash evidence', function () {
 
   for (const [title, ending, expectedCode, own, hasStorage] of [
     ['a leader after an uncaught exception', 'throw', 1, { priority: 1 }, false],
-    ['a follower in a worker after an unhandled rejection', 'reject', 1, { worker: true }, false],
-    ['a leader in a worker after process.exit()', 'exit', 7, { worker: true, priority: 1 }, true],
+    ['a follower after an unhandled rejection', 'reject', 1, {}, false],
+    ['a leader after process.exit()', 'exit', 7, { priority: 1 }, true],
     ['a follower that is writing to its storage', 'exit-while-writing', 7, {}, true],
   ] as const) {
     it(`frees the lock of ${title}`, async () => {
@@ -79,12 +79,13 @@ describe('releaseOnExit without crash evidence', function () {
     })
   }
 
-  it('gives up the lock in a worker, but sends no notice, while a file request is pending', async () => {
-    const { code, output } = await endHolder('exit-with-request', { worker: true }, true)
+  it('gives up the lock in a worker, but sends no notice and says so', async () => {
+    const { code, output } = await endHolder('exit', { worker: true, priority: 1 }, true)
     assert.equal(code, 7)
     assert.match(output, /at exit: false false/)
-    assert.match(output, /exits with a file request pending/)
+    assert.match(output, /frees no locks, because with worker: true/)
     assert.equal(marks('exit-notice'), 0)
+    assert.equal(marks('crash-expired'), 0)
   })
 
   it('keeps the lock when a program emits the event without exiting', async () => {

@@ -1,5 +1,5 @@
 /** Holds a lock and a queue's item, and ends as its second argument says on SIGUSR2. */
-import { stat, writeSync } from 'node:fs'
+import { writeSync } from 'node:fs'
 import { createPeer } from 'quorate'
 import { lock, queue } from 'quorate/recipes'
 
@@ -34,10 +34,6 @@ const endings: Record<string, () => unknown> = {
     } catch {
       console.log('the process goes on')
     }
-  },
-  'exit-with-request': () => {
-    stat('.', () => {})
-    process.exit(7)
   },
 }
 

@@ -28,18 +28,6 @@ async function serve() {
   return { logger: app.log, url: await app.listen({ host: '127.0.0.1', port: 0 }) }
 }
 
-/** Shows one more epoll descriptor in /proc, as beside a native library with its own event loop. */
-async function imitateEpoll() {
-  const fs = process.getBuiltinModule('fs')
-  const { readdirSync } = fs
-  fs.readdirSync = (path, how) => {
-    const names = readdirSync(path, how)
-    if (path !== '/proc/self/fd') return names
-    return [...names, names.find((fd) => fs.readlinkSync(`${path}/${fd}`).includes('eventpoll'))]
-  }
-  process.getBuiltinModule('module').syncBuiltinESMExports()
-}
-
 function queueWrite() {
   // The write waits behind these, in libuv's pool.
   for (let i = 0; i < 4; i++) pbkdf2('a', 'b', 100_000, 32, 'sha512', () => {})
@@ -125,9 +113,8 @@ const endings: Record<string, () => unknown> = {
   },
 }
 
-const { hasFastify, hasEpoll, platform, ...own } = JSON.parse(options)
+const { hasFastify, platform, ...own } = JSON.parse(options)
 if (platform !== undefined) Object.defineProperty(process, 'platform', { value: platform })
-if (hasEpoll) await imitateEpoll()
 const service = hasFastify ? await serve() : undefined
 const peer = await createPeer({ ...own, logger: service?.logger })
 await peer.ready()

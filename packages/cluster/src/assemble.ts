@@ -56,7 +56,7 @@ import { StepContext } from './routing/step-context.ts'
 import { WatchFeed } from './routing/watch-feed.ts'
 import { CurrentSettings } from './settings/current-settings.ts'
 import { encodeSettings } from './settings/settings.ts'
-import { ExitNotices, LastFrames } from './shutdown/exit-notices.ts'
+import { LastFrames } from './shutdown/exit-notices.ts'
 import { LeaderWork } from './shutdown/leader-work.ts'
 import { ShutdownRunner } from './shutdown/shutdown-runner.ts'
 import { strandedWork } from './shutdown/stranded-work.ts'
@@ -178,7 +178,8 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     ...beforeDials(parts, lifelines, isDurable || options.bootstrap !== undefined),
     parts.connections,
     keepAliveCarrier(parts),
-    ...exitReaders(parts, inbox, ports, options),
+    // A gateway can close a link while its sender is still running.
+    ports.isForwarded ? undefined : new LastFrames(parts, inbox),
     ...lifelines.all,
     new PathWatch(parts),
     new BaselineEntry(parts, options),
@@ -249,20 +250,6 @@ function beforeDials(
     leaderTag(parts),
     statusPublisher(parts),
     isReplica ? undefined : new LeaderFirst(parts, holder),
-  ]
-}
-
-function exitReaders(
-  parts: ClusterParts,
-  inbox: Inbox,
-  ports: Ports,
-  { allow }: ClusterOptions,
-): (Component | undefined)[] {
-  return [
-    // A datagram proves that its sender has the secret, but not that it is on the list.
-    allow === undefined ? new ExitNotices(parts, inbox) : undefined,
-    // A gateway can close a link while its sender is still running.
-    ports.isForwarded ? undefined : new LastFrames(parts, inbox),
   ]
 }
 

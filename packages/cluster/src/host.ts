@@ -26,7 +26,7 @@ import type {
   ClusterOptions,
 } from './contract/cluster.ts'
 import { OpenCommands } from './lan/open-commands.ts'
-import { datagramKinds } from './wire/datagram-kinds.ts'
+import { exitNotice } from './wire/datagram-kinds.ts'
 import { decodeTags } from './wire/tags.ts'
 
 /**
@@ -171,34 +171,23 @@ export class Host {
 
   /**
    * After `exit`, tells the voters that they need not wait for the lease or the session to expire.
-   * Returns false if too few of them could be told safely.
+   * Returns false if too few of them could be told.
    *
-   * `closesLast`: all work of the process ends before its links close, so a last frame is safe.
-   * `isIdle`: the process has no work pending, so a datagram is safe.
+   * The notice is the last frame of each link, and counts when that link closes. So call this only if
+   * all work of the process ends before its links close.
    */
-  announceExit({
-    closesLast = false,
-    isIdle = true,
-  }: {
-    readonly closesLast?: boolean
-    readonly isIdle?: boolean
-  } = {}): boolean {
+  announceExit(): boolean {
     assert(this.#hasExited, 'a peer gives up its lease and session before it announces its exit')
-    if (!closesLast && !isIdle) return false
-    const { id, boot, datagrams, streams, clock } = this.#ports
+    const { id, boot, streams, clock } = this.#ports
     const { state, membership, settings } = this.cluster
-    const notice = datagramKinds.exitNotice.encode({ from: id, nonce: boot.nonce })
+    const notice = exitNotice.encode({ from: id, nonce: boot.nonce })
     const keepUntil = clock.now() + settings.maxSessionTimeoutMs
     const voters = state.configuration?.voters ?? []
     const others = voters.filter((voter) => voter !== id)
     const told = others.filter((voter) => {
       const member = membership.get(voter)
-      if (member === undefined) return false
-      // Only a last frame also waits for later `exit` listeners, so it comes first.
-      const mayUseLink = closesLast && decodeTags(member.tags).readsLastFrames === true
-      if (mayUseLink && streams.sendLast?.(voter, notice, keepUntil)) return true
-      if (isIdle) datagrams.send(member.address, notice)
-      return isIdle
+      if (member === undefined || decodeTags(member.tags).readsLastFrames !== true) return false
+      return streams.sendLast?.(voter, notice, keepUntil) === true
     })
     return told.length >= Math.min(others.length, majority(voters.length))
   }

@@ -6,19 +6,11 @@ import { Autopilot } from '../src/autopilot/autopilot.ts'
 import { NewcomerStatus } from '../src/autopilot/newcomers.ts'
 import { ExpectBootstrap } from '../src/bootstrap/expect-bootstrap.ts'
 import type { ClusterOptions } from '../src/contract/cluster.ts'
-import { ExitNotices } from '../src/shutdown/exit-notices.ts'
 import { portsWith } from './builder.ts'
 
 /** The optional parts that a peer with these options gets. */
-function optionalParts(
-  options: Partial<ClusterOptions>,
-  types: readonly (new (...args: never[]) => object)[] = [
-    ExpectBootstrap,
-    Starter,
-    Autopilot,
-    NewcomerStatus,
-  ],
-) {
+function optionalParts(options: Partial<ClusterOptions>) {
+  const types = [ExpectBootstrap, Starter, Autopilot, NewcomerStatus]
   const ports = portsWith({ list: { kind: 'host', lagMs: 0 } })
   const { components, auto } = assemble(ports, {
     cluster: 'c',
@@ -45,11 +37,6 @@ describe('the components of a peer', () => {
 
   it('start no cluster and claim no vote at a peer that only joins', () => {
     assert.deepEqual(optionalParts({}), ['Autopilot', 'Census'])
-  })
-
-  it('accept no exit notices with `allow`', () => {
-    assert.ok(optionalParts({}, [ExitNotices]).includes('ExitNotices'))
-    assert.ok(!optionalParts({ allow: ['b'] }, [ExitNotices]).includes('ExitNotices'))
   })
 
   it('manage no voters at an observer', () => {

@@ -26,14 +26,8 @@ import { SimulatedProber } from './world/probes.ts'
 import { SimulatedProcess } from './world/process.ts'
 import { type SimulatedList, wallBaseMs } from './world/replica-list.ts'
 
-/** What an `exit` listener can find. A process that is writing does so until it has ended. */
-const exits = {
-  idle: { closesLast: true, isIdle: true },
-  writing: { closesLast: true, isIdle: false },
-  'idle-in-worker': { closesLast: false, isIdle: true },
-  'writing-in-worker': { closesLast: false, isIdle: false },
-} as const
-export type ExitKind = keyof typeof exits
+/** A process that is writing does so until it has ended. A peer in a worker sends no notice. */
+export type ExitKind = 'idle' | 'writing' | 'writing-in-worker'
 
 export interface PeerOptions {
   readonly simulation: Environment
@@ -155,16 +149,16 @@ export class SimulatedPeer {
 
   /**
    * Runs the `exit` listener of `releaseOnExit`. The process stays in later listeners until `crash`,
-   * where it may still ask what it holds. Returns a function that replays its datagrams.
+   * where it may still ask what it holds.
    */
-  exit(kind: ExitKind = 'idle-in-worker'): () => void {
+  exit(kind: ExitKind): void {
     if (this.#currentRun === undefined) throw new Error(`${this.name} is not running`)
     const { host, process } = this.#currentRun
     this.#simulation.trace.note(this.name, 'exit', () => kind)
-    if (!exits[kind].isIdle) this.#simulation.exitsWhileWriting(this.#currentRun)
+    if (kind !== 'idle') this.#simulation.exitsWhileWriting(this.#currentRun)
     host.exit()
     process.pause()
-    return this.#simulation.datagrams.record(() => host.announceExit(exits[kind]))
+    if (kind !== 'writing-in-worker') host.announceExit()
   }
 
   /** Kills the process at once. Its kernel keeps running unless the machine loses power. */

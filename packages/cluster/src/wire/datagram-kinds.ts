@@ -4,7 +4,7 @@ import { Census, ExitNotice, HeartbeatCopy, RunCheck } from './generated/frame.j
 import { LeaderCheck } from './generated/rejoin.js'
 
 /**
- * The first byte of a new kind must be free here, and below 8. Such a byte is no valid protobuf tag,
+ * The first byte of a new kind must be free here, and below 7. Such a byte is no valid protobuf tag,
  * so a peer that does not know the kind drops the datagram as malformed. A membership packet begins with the tag 8,
  * and an encrypted datagram with 0x51.
  */
@@ -17,9 +17,13 @@ export const datagramKinds = {
   runCheck: kind(2, RunCheck),
   /** The question whether a member leads with a majority, or its answer. */
   leaderCheck: kind(6, LeaderCheck),
-  /** Says that a process is exiting. It is also sent as the last frame of a link. */
-  exitNotice: kind(7, ExitNotice),
 }
+
+/**
+ * Says that a process is exiting, in the last frame of a link. No kind of datagram may take its first
+ * byte: a peer of 0.10.0 can send these bytes as a datagram, which is dropped as malformed.
+ */
+export const exitNotice = kind(7, ExitNotice)
 
 interface Codec<Message> {
   encode(message: Partial<Message>): Uint8Array

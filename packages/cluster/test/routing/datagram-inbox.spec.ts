@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { lanTiming } from '@quorate/kernel'
 import { Cluster } from '../../src/cluster.ts'
 import { readDatagram } from '../../src/routing/datagram-inbox.ts'
-import { datagramKinds } from '../../src/wire/datagram-kinds.ts'
+import { datagramKinds, exitNotice } from '../../src/wire/datagram-kinds.ts'
 import { encodeFrame } from '../../src/wire/frame.ts'
 import { portsWith } from '../builder.ts'
 
@@ -12,7 +12,6 @@ const samples = {
   heartbeatCopy: { from: 'b', frame },
   runCheck: { peer: 'b', address: '127.0.0.1:1' },
   leaderCheck: { nonce: 'n' },
-  exitNotice: { from: 'b', nonce: 'n' },
 }
 
 describe('the inbox of datagrams', () => {
@@ -32,6 +31,15 @@ describe('the inbox of datagrams', () => {
       ])
     })
   }
+
+  it('drops and counts the exit notice that a peer of 0.10.0 sends as a datagram', () => {
+    const peer = new Cluster(portsWith(), { cluster: 'test', name: 'a', timing: lanTiming })
+    peer.step({ type: 'start' }, 0)
+    const bytes = exitNotice.encode({ from: 'b', nonce: 'n' })
+    assert.deepEqual(peer.step({ type: 'datagram', from: '127.0.0.1:1', bytes }, 0), [
+      { type: 'mark', mark: 'datagram-dropped-malformed' },
+    ])
+  })
 
   it('leaves every other datagram to membership', () => {
     for (const message of [Uint8Array.of(), Uint8Array.of(3), Uint8Array.of(8, 1)])

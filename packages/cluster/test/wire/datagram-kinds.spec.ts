@@ -1,15 +1,20 @@
 import assert from 'node:assert/strict'
 import { readDatagram } from '../../src/routing/datagram-inbox.ts'
-import { datagramKinds } from '../../src/wire/datagram-kinds.ts'
+import { datagramKinds, exitNotice } from '../../src/wire/datagram-kinds.ts'
 
 const kinds = Object.entries(datagramKinds)
 
 describe('the kinds of datagram', () => {
   it('keep the first bytes that released peers send', () => {
-    const released = { census: 0, heartbeatCopy: 1, runCheck: 2, exitNotice: 7 }
+    const released = { census: 0, heartbeatCopy: 1, runCheck: 2 }
     for (const [name, byte] of Object.entries(released)) {
       assert.equal(datagramKinds[name].encode({})[0], byte, name)
     }
+  })
+
+  it('leave 7 to the exit notice, which 0.10.0 also sends as a datagram', () => {
+    assert.equal(exitNotice.encode({})[0], 7)
+    assert.ok(kinds.every(([, { firstByte }]) => firstByte !== 7))
   })
 
   it('share no first byte, and leave membership every protobuf tag', () => {

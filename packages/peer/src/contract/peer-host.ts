@@ -54,7 +54,7 @@ export interface PeerHost {
   /** Like `stop`, for a process that is exiting. It calls none of the application's code. */
   exit: () => void
   /** See `Host.announceExit`. It needs no further iteration of this thread's event loop. */
-  announceExit: (process: { readonly closesLast: boolean; readonly isIdle: boolean }) => boolean
+  announceExit: () => boolean
   /** Resolves when all resources are released. */
   close: () => Promise<void>
 }

@@ -1,7 +1,7 @@
 /**
  * The option `releaseOnExit`. In the process's `exit` listener, each peer first gives up all that it
- * holds. It then tells the voters in a way that keeps the application's work from overlapping with the
- * next holder's: in the last frame of a link, or else in a datagram if no work is pending.
+ * holds. It then tells each voter in the last frame of a link. That frame counts when the kernel closes
+ * the link, so the application's work does not overlap with the next holder's.
  *
  * No signal is aborted there, because its listeners could start new work or change the exit code.
  */
@@ -20,29 +20,30 @@ import { stderrLogger } from '../reporting/stderr-logger.ts'
 import { isExiting } from '../worker/main/before-exit.ts'
 import { ownThreads } from '../worker/main/own-threads.ts'
 
-interface Releasing {
-  readonly host: PeerHost
+interface ReleaseOptions {
   readonly logger: Logger
+  readonly worker: boolean
+  readonly transport: string
+}
+
+interface Releasing extends ReleaseOptions {
+  readonly host: PeerHost
   readonly stopPeer: () => void
 }
 
 const peers = new Set<Releasing>()
 
-/** Call it before a peer's thread starts, whose id then shows whether other threads came earlier. */
-export function watchBeforeThread(): void {
-  watchPendingWork(ownThreads, true)
-}
-
 /** Returns a factory whose host is released when the process exits, until `ended` resolves. */
 export function releasedOnExit(
   createHost: HostFactory,
-  logger: Logger,
+  { logger, worker, transport }: ReleaseOptions,
   ended: Promise<void>,
 ): HostFactory {
-  watchPendingWork(ownThreads)
+  if (!worker) watchPendingWork(ownThreads)
   return (notify) => {
     const host = createHost(notify)
-    const peer = { host, logger, stopPeer: () => notify({ type: 'fatal', error: stoppedError() }) }
+    const stopPeer = () => notify({ type: 'fatal', error: stoppedError() })
+    const peer = { host, logger, worker, transport, stopPeer }
     if (peers.size === 0) process.on('exit', onExit)
     peers.add(peer)
     void ended.then(() => {
@@ -56,13 +57,14 @@ export function releasedOnExit(
 function onExit(): void {
   if (!isExiting()) return
   for (const { host } of peers) host.exit()
-  const work = pendingWork(ownThreads)
-  const facts = { closesLast: endsBeforeLinks(work), isIdle: work === 'none' }
+  // A peer in a thread sends no notice, so it needs no search.
+  const work = peers.values().every(({ worker }) => worker) ? 'unknown' : pendingWork(ownThreads)
   for (const peer of peers) {
     try {
       // The process goes on if a later listener throws and the caller of `process.exit()` catches it.
       peer.host.clock.soon(peer.stopPeer)
-      if (!peer.host.announceExit(facts)) warn(peer, refusalText(work))
+      const isTold = endsBeforeLinks(work) && peer.host.announceExit()
+      if (!isTold) warn(peer, refusalText(peer, work))
       else if (hasBusyThread(ownThreads)) warn(peer, busyText)
     } catch {
       // An error, such as a listener's, would change the exit code and skip the later listeners.
@@ -73,18 +75,18 @@ function onExit(): void {
 const busyText =
   'releaseOnExit frees no locks until a busy worker thread has stopped; if it is in a long native call, they wait for the session timeout'
 
-function refusalText(work: PendingWork): string {
-  return `releaseOnExit frees no locks, because ${reasonOf(work)}; they wait for crash evidence or the session timeout`
+function refusalText(peer: Releasing, work: PendingWork): string {
+  return `releaseOnExit frees no locks, because ${reasonOf(peer, work)}; they wait for crash evidence or the session timeout`
 }
 
-function reasonOf(work: PendingWork): string {
-  const noLinks = 'too few voters can see a direct TCP link of its main thread close'
-  if (work === 'none') return 'too few voters could be told'
-  if (work === 'unknown') return 'this runtime or thread cannot tell whether work is pending'
-  if (work === 'unchecked')
-    return `Node ${process.versions.node} may hide a pending file request, and ${noLinks}`
-  const pending = `the process exits with ${work} pending`
-  return work === 'a child process' ? pending : `${pending}, and ${noLinks}`
+function reasonOf({ worker, transport }: Releasing, work: PendingWork): string {
+  if (worker) return "with worker: true the links close before the process's last file write"
+  if (transport === 'quic') return "it needs TCP links, and the transport is 'quic'"
+  if (process.platform === 'win32') return 'Windows resets the links of a process that has ended'
+  if (work === 'unknown') return 'this runtime or thread cannot tell whether a child process runs'
+  if (work === 'a child process') return 'the process exits with a child process pending'
+  if (!endsBeforeLinks(work)) return 'with UV_USE_IO_URING a file write can outlive the process'
+  return 'too few voters can see a direct TCP link of this peer close'
 }
 
 function warn({ host, logger }: Releasing, text: string): void {

@@ -10,7 +10,7 @@
  */
 import { holdDatagramPort } from '@quorate/runtime'
 
-const [running, halted, announcing, announced] = [0, 1, 2, 3]
+const [running, halted] = [0, 1]
 
 /** How long an exiting process waits for a stalled thread that holds nothing. */
 const answerMs = 1_000
@@ -28,13 +28,11 @@ export class ExitHalt {
   }
 
   /** In the thread, which has closed its UDP socket at `address`. Never returns. */
-  halt(address: string, announce: () => void): void {
+  halt(address: string): void {
     this.#cells[1] = this.#address.write(address)
-    this.#enter(halted)
+    Atomics.store(this.#cells, 0, halted)
+    Atomics.notify(this.#cells, 0)
     Atomics.wait(this.#cells, 0, halted)
-    announce()
-    this.#enter(announced)
-    Atomics.wait(this.#cells, 0, announced)
   }
 
   /**
@@ -52,17 +50,5 @@ export class ExitHalt {
     const mustWait = free === undefined && process.platform !== 'win32'
     if (mustWait) Atomics.wait(this.#cells, 0, halted, Math.max(0, heldMs()))
     return free
-  }
-
-  /** In the main thread. Returns whether the halted thread has sent its exit notices. */
-  announce(): boolean {
-    if (Atomics.load(this.#cells, 0) !== halted) return false
-    this.#enter(announcing)
-    return Atomics.wait(this.#cells, 0, announcing, answerMs) !== 'timed-out'
-  }
-
-  #enter(phase: number): void {
-    Atomics.store(this.#cells, 0, phase)
-    Atomics.notify(this.#cells, 0)
   }
 }

@@ -133,11 +133,6 @@ class Thread {
     post({ type: 'fatal', error: serializeError(notice.error) })
   }
 
-  announceExit(): void {
-    this.#host.exit()
-    this.#host.announceExit()
-  }
-
   #stop(): void {
     this.#isStopped = true
     this.#holding.close()
@@ -147,7 +142,7 @@ class Thread {
 }
 
 function post(message: ToMain, transfer: readonly ArrayBuffer[] = []): void {
-  parentPort?.postMessage(message, transfer)
+  parentPort?.postMessage(message, [...transfer])
 }
 
 async function open(settings: WorkerSettings): Promise<void> {
@@ -158,13 +153,14 @@ async function open(settings: WorkerSettings): Promise<void> {
   const holding = new SharedDeadlines(memory)
   // However this thread exits, this runs before its sockets close.
   process.once('exit', () => holding.close())
+  // A peer in the main thread may ask for a report at the exit.
   if (options.releaseOnExit) skipLookupsInReports()
   let thread: Thread | undefined
   let ports: RuntimePorts | undefined
   // Only a halt can come before the ports are open.
   parentPort?.on('message', (message: ToWorker) => {
     if (message.type !== 'halt') return thread?.on(message)
-    new ExitHalt(message.memory).halt(ports?.vacatePort() ?? '', () => thread?.announceExit())
+    new ExitHalt(message.memory).halt(ports?.vacatePort() ?? '')
   })
   const early: ThreadNotice[] = []
   const resolve: ResolveFunction = ({ signal }) => calls.call('resolve', undefined, signal)

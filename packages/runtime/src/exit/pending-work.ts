@@ -1,26 +1,15 @@
-/** Finds the application's work that could go on after the process's `exit` listeners. */
+/** Finds the application's work that could go on after the kernel has closed the process's links. */
 import { closeSync, openSync } from 'node:fs'
 import { devNull } from 'node:os'
 import { isMainThread } from 'node:worker_threads'
 import { hasChildInProc } from './children.ts'
-import { hasOtherFileRequests, trackOwnRequests } from './own-requests.ts'
 import { mayHaveThread, watchThreads } from './threads.ts'
 
-/** With `unknown`, even a child process may be running. With `unchecked`, only a file request may. */
-export type PendingWork =
-  | 'a child process'
-  | 'a file request'
-  | 'a thread'
-  | 'unknown'
-  | 'unchecked'
-  | 'none'
+/** Only a child outlives the process. With `unknown`, one may be running. */
+export type PendingWork = 'a child process' | 'no child process' | 'unknown'
 
-/** The release lines on which the tests show that a pending `writeFile` is seen. Node 26 lists none. */
-const showFileRequests = [22, 24]
-
-/** The parts of Node's diagnostic report that show children and threads, even after `unref()`. */
+/** The parts of Node's diagnostic report that show the children of each thread, even after `unref()`. */
 interface Report {
-  readonly header: { readonly threadId: number }
   readonly libuv: readonly { readonly type: string; readonly is_active: boolean }[]
   readonly workers: readonly Report[]
 }
@@ -32,16 +21,12 @@ const spares: number[] = []
 /** The search needs one at a time, and the application's queued requests may take some. */
 const spareCount = 4
 
-/** Prepares `pendingWork`, for the rest of the process's life. See `watchThreads` for the arguments. */
-export function watchPendingWork(
-  own: ReadonlySet<number> = new Set(),
-  willStartThread = false,
-): void {
+/** Prepares `pendingWork`, for the rest of the process's life. `own` has the ids of the peers' threads. */
+export function watchPendingWork(own: ReadonlySet<number> = new Set()): void {
   if (isWatching) return
   isWatching = true
-  trackOwnRequests()
   if (!isMainThread || !hasUsableReport()) return
-  watchThreads(own, willStartThread)
+  watchThreads(own)
   try {
     while (spares.length < spareCount) spares.push(openSync(devNull, 'r'))
   } catch {
@@ -49,7 +34,7 @@ export function watchPendingWork(
   }
 }
 
-/** Returns the first kind of work that it finds. The threads with these ids do not count. */
+/** Searches for a child process of any thread. Only the threads with these ids may be asked. */
 export function pendingWork(ownThreads: ReadonlySet<number>): PendingWork {
   // A worker thread sees neither its parent nor its siblings.
   if (!isMainThread || !hasUsableReport()) return 'unknown'
@@ -58,13 +43,10 @@ export function pendingWork(ownThreads: ReadonlySet<number>): PendingWork {
     skipLookupsInReports()
     // A report waits for every thread. One in a native call would hold up the exit until the session
     // has expired, and then run its next statement, which an exit without the report prevents.
-    const report = mayHaveThread(ownThreads) ? undefined : (process.report.getReport() as Report)
-    if (report === undefined ? hasChildInProc() : hasChild(report)) return 'a child process'
-    if (hasOtherFileRequests()) return 'a file request'
-    if (!report?.workers.every(({ header }) => ownThreads.has(header.threadId))) return 'a thread'
-    return showFileRequests.includes(Number.parseInt(process.versions.node, 10))
-      ? 'none'
-      : 'unchecked'
+    const isFound = mayHaveThread(ownThreads)
+      ? hasChildInProc()
+      : hasChild(process.report.getReport() as Report)
+    return isFound ? 'a child process' : 'no child process'
   } catch {
     return 'unknown'
   }
@@ -72,7 +54,7 @@ export function pendingWork(ownThreads: ReadonlySet<number>): PendingWork {
 
 /** Whether this work certainly ends before the kernel sends a FIN on the main thread's sockets. */
 export function endsBeforeLinks(work: PendingWork): boolean {
-  if (work === 'a child process' || work === 'unknown') return false
+  if (work !== 'no child process') return false
   // The kernel can finish a write of io_uring later.
   if (Number(process.env.UV_USE_IO_URING)) return false
   // Windows resets the sockets of a process that has ended.

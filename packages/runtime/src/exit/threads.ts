@@ -8,7 +8,6 @@ import { Worker } from 'node:worker_threads'
 
 /** Node's event loops without a worker: the main one, and those for delayed tasks and for tracing. */
 const baseLoops = 3
-const pauseMs = 10
 
 /** The threads created since `watchThreads`, by id. */
 const watched = new Map<number, Worker>()
@@ -17,11 +16,11 @@ let hadEarlier: boolean | undefined
 
 /**
  * Node numbers its threads from 1, so the next id shows whether any came before, apart from `own`. An
- * empty thread provides that id, unless the caller will start one or the event loops can be counted.
+ * empty thread provides that id, unless the event loops can be counted.
  */
-export function watchThreads(own: ReadonlySet<number>, willStartThread: boolean): void {
+export function watchThreads(own: ReadonlySet<number>): void {
   const nextId = 1 + own.size
-  if (!willStartThread && countLoops() === undefined) hadEarlier = wasThreadCreated(nextId)
+  if (countLoops() === undefined) hadEarlier = wasThreadCreated(nextId)
   subscribe('worker_threads', (message) => {
     const { worker } = message as { readonly worker: Worker }
     const { threadId } = worker
@@ -32,18 +31,13 @@ export function watchThreads(own: ReadonlySet<number>, willStartThread: boolean)
 }
 
 /** Whether a thread may be running whose id is not in `own`. */
-export function mayHaveThread(own: ReadonlySet<number>, pauses = 3): boolean {
+export function mayHaveThread(own: ReadonlySet<number>): boolean {
   if ([...watched.keys()].some((id) => !own.has(id))) return true
   // A native library may have an epoll descriptor of its own, so the count is only the second choice.
   if (hadEarlier === false) return false
   const loops = countLoops()
   const ownLoops = [...own].filter((id) => (idleMsOf(id) ?? 1) > 0).length
-  if (loops === undefined) return true
-  if (loops <= baseLoops + ownLoops) return false
-  if (own.size === 0 || pauses === 0) return true
-  // A peer on a worker releases nothing beside another thread, and a logger's is just ending.
-  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs)
-  return mayHaveThread(own, pauses - 1)
+  return loops === undefined || loops > baseLoops + ownLoops
 }
 
 /** Whether a watched thread is running code. The idle time of a waiting one grows between two reads. */

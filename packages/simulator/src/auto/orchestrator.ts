@@ -220,7 +220,7 @@ export class Orchestrator {
 
   #kill(peer: SimulatedPeer, losesPower = false): void {
     if (this.#simulation.plan.hasExits && !losesPower && peer.run?.process.isRunning)
-      peer.exit(peer.machine % 2 === 0 ? 'writing' : 'idle-in-worker')
+      peer.exit(peer.machine % 2 === 0 ? 'writing' : 'writing-in-worker')
     peer.crash({ losesPower })
     if (this.#plan.kind === 'host') this.#list.remove(addressAt(peer))
   }

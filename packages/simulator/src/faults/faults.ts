@@ -234,23 +234,20 @@ export class Faults {
     if (world.chance(0.9)) world.after(downMs, () => this.#return(peer))
   }
 
-  /** Announces an exit. The process lingers, and its notices arrive again after its restart. */
+  /** Announces an exit. The process lingers before it ends. */
   #exit(run: ProcessRun, peer: SimulatedPeer): void {
     const { world } = this.#simulation
     if (!this.#mayLose(run)) return
     this.#happened('exit', () => run.name)
     this.#noteSevereFault()
     this.#leaving.add(run)
-    const replay = peer.exit(
-      world.pick(['idle', 'writing', 'idle-in-worker', 'writing-in-worker'] as const),
-    )
+    peer.exit(world.pick(['idle', 'writing', 'writing-in-worker'] as const))
     world.after(world.between(0, world.pick([5, 1_000])), () => {
       if (peer.run !== run) return
       peer.crash()
       this.#noteSevereFault()
       const downMs = world.between(1, world.pick([500, 8_000]))
       world.after(downMs, () => this.#return(peer))
-      world.after(downMs + world.between(0, world.pick([50, 3_000])), replay)
     })
   }
 

@@ -27,7 +27,6 @@ export class DatagramNetwork {
   readonly #handles = new Map<SimulatedProcess, Handle>()
   /** The temporary sockets that wait for an answer. */
   readonly #askers = new Map<Address, (answer: Uint8Array) => void>()
-  #recorded: (() => void)[] | undefined
   sent = 0
   lost = 0
   doubled = 0
@@ -61,23 +60,11 @@ export class DatagramNetwork {
     to.arrive('datagram', () => this.#handles.get(to)?.({ type: 'datagram', from, bytes }))
   }
 
-  /** Calls `send`, and returns a function that transmits its datagrams again, even the lost ones. */
-  record(send: () => void): () => void {
-    const recorded: (() => void)[] = []
-    this.#recorded = recorded
-    send()
-    this.#recorded = undefined
-    return () => {
-      for (const transmit of recorded) transmit()
-    }
-  }
-
   #send(from: SimulatedProcess, to: Address, bytes: Uint8Array): void {
     if (bytes.length > maxBytes) throw new Error(`a datagram of ${bytes.length} bytes`)
     if (!from.isAlive) return
     const frame = this.#frames?.read(bytes)
     if (frame !== undefined) this.#frames?.observe(from, frame)
-    this.#recorded?.push(() => this.#transmit(from, to, bytes))
     this.sent++
     if (this.isBlocked || this.#topology.isLost()) {
       this.lost++

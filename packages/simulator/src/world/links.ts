@@ -113,6 +113,16 @@ export class LinkNetwork {
     this.#outbound.set(process, new Map())
   }
 
+  /** Takes the last frames off a process's links. Returns a function that delivers them with a FIN. */
+  takeLastFrames(process: SimulatedProcess): () => void {
+    const links = [...(this.#outbound.get(process)?.values() ?? [])]
+    const taken = links.map((link) => ({ ...link }))
+    for (const link of links) delete link.last
+    return () => {
+      for (const link of taken) this.#deliverLast(link)
+    }
+  }
+
   /** Handles a process's death. Its kernel, if it still runs, closes the process's links. */
   close(process: SimulatedProcess, { losesPower = false } = {}): void {
     for (const link of this.#outbound.get(process)?.values() ?? []) {

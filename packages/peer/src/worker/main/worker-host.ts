@@ -270,9 +270,9 @@ class WorkerHost implements PeerHost {
     this.stop()
   }
 
-  /** Sends only datagrams, because a thread's links close before the process's last file write. */
-  announceExit({ isIdle }: { readonly isIdle: boolean }): boolean {
-    return isIdle && this.#halt.announce()
+  /** Tells no voter, because a thread's links close before the process's last file write. */
+  announceExit(): boolean {
+    return false
   }
 
   #haltThread(): void {

@@ -15,7 +15,6 @@
 import { type FileHandle, open, readFile, rename, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import { asOwnRequest } from '../../exit/own-requests.ts'
 import { clearTimeout, setTimeout } from '../../time/real-time.ts'
 import { storageError } from '../storage-error.ts'
 import { syncDirectory, syncFile } from '../sync-file.ts'
@@ -148,7 +147,7 @@ export class HighWaterMark {
     try {
       const place = encode({ storeId: this.#storeId, sequence })
       this.#turn = 1 - this.#turn
-      await asOwnRequest(() => this.#file.write(place, 0, place.length, this.#turn * slotBytes))
+      await this.#file.write(place, 0, place.length, this.#turn * slotBytes)
       this.#written = sequence
     } catch (error) {
       this.#failure = error

@@ -4,7 +4,6 @@
  */
 import { readdir, realpath } from 'node:fs/promises'
 import { join } from 'node:path'
-import { asOwnRequest } from '../../exit/own-requests.ts'
 import { journalName } from '../journal/journal-file.ts'
 import { tablesOf } from '../leveldb/manifest.ts'
 import { databaseLocation } from './directory.ts'
@@ -47,7 +46,7 @@ export async function lostFilesOf(
 
   let seenTables = new Set<string>()
   const lacksDatabaseFile = async () => {
-    const names = await asOwnRequest(() => readdir(location))
+    const names = await readdir(location)
     const tables = names.filter((name) => name.endsWith('.ldb'))
     const lost = await stillNeeded(location, seenTables.difference(new Set(tables)))
     seenTables = new Set([...tables, ...lost])

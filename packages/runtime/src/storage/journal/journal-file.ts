@@ -10,7 +10,6 @@
 import { constants, write } from 'node:fs'
 import { type FileHandle, open, readFile, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { asOwnRequest } from '../../exit/own-requests.ts'
 import { fileIdOf } from '../directory/file-id.ts'
 import type { Operation, Put } from '../records/batch-builder.ts'
 import { readKey, readRun, runKeyBytes } from '../records/records.ts'
@@ -148,7 +147,7 @@ function writeWhole({ fd }: FileHandle, bytes: Uint8Array, position: number): Pr
       if (error === null && written === bytes.length) resolve()
       else reject(error ?? new Error('the journal was written only in part'))
     }
-    asOwnRequest(() => write(fd, bytes, 0, bytes.length, position, done))
+    write(fd, bytes, 0, bytes.length, position, done)
   })
 }
 

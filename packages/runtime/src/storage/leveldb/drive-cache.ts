@@ -6,7 +6,6 @@
  * device before (fcntl(2)). So one `sync()` of the database's directory completes LevelDB's own.
  */
 import { open } from 'node:fs/promises'
-import { asOwnRequest } from '../../exit/own-requests.ts'
 import { syncFile } from '../sync-file.ts'
 
 export interface DriveCache {
@@ -19,5 +18,5 @@ export interface DriveCache {
 export async function openDriveCache(location: string): Promise<DriveCache | undefined> {
   if (process.platform !== 'darwin') return undefined
   const handle = await open(location, 'r')
-  return { flush: () => asOwnRequest(() => syncFile(handle)), close: () => handle.close() }
+  return { flush: () => syncFile(handle), close: () => handle.close() }
 }

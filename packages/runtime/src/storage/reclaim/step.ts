@@ -11,7 +11,6 @@
  */
 import { type FileHandle, open, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { asOwnRequest } from '../../exit/own-requests.ts'
 import { delay } from '../../time/real-time.ts'
 import type { Database } from '../load.ts'
 import { syncFile } from '../sync-file.ts'
@@ -51,7 +50,7 @@ export class Step {
     if (log === undefined || this.#isOver) return await write(true)
     // LevelDB passes each record to the system before it returns (db/log_writer.cc).
     await write(false)
-    await asOwnRequest(() => syncFile(log, 'datasync'))
+    await syncFile(log, 'datasync')
   }
 
   /** Call it after the end, when no write is in progress. */

@@ -6,18 +6,21 @@ import type { Script } from '../script.ts'
 const path = '/lock'
 const maxTakeoverMs = 100
 
+/** The process still runs its `exit` listeners, so it must already have given up what it held. */
 function holderExits(role: 'leader' | 'follower' | 'learner'): Scenario {
   return {
-    name: `the lock of a ${role} that announces its exit is free at once`,
+    name: `the lock of a ${role} is free at once if a proxy closes its links during an idle exit`,
     run: (begin) => {
       for (const store of ['durable', 'memory'] as const) {
-        const script = begin({ store, isForwarded: true })
+        const script = begin({ store, isOneMachine: false })
         const { leader, others } = script.bootstrap()
         const [follower, next] = others
         const holder =
           role === 'learner' ? script.startTwoLearners()[0] : { leader, follower }[role]
         takeLock(script, holder)
-        holder.exit()
+        holder.exit('idle')
+        const closeLinks = script.simulation.links.takeLastFrames(script.runOf(holder).process)
+        closeLinks()
         script.until('the lock is free', () => !isLocked(script, next), maxTakeoverMs)
         takeLock(script, next)
         script.check(!script.of(next).hasCrashed(holder.id), 'the notice is no crash evidence')
@@ -60,7 +63,7 @@ export const writersExit: readonly Scenario[] = (['leader', 'follower', 'learner
   writerExits,
 )
 
-/** A later `exit` listener may write too, so a voter that reads last frames gets no datagram. */
+/** A later `exit` listener may still write, so only a FIN makes the notice count. */
 export const linksBreakAfterNotice: Scenario = {
   name: 'links that break after an exit notice free no lock',
   run: (begin) => {
@@ -104,19 +107,19 @@ function gatewaysClose(role: 'leader' | 'follower'): Scenario {
 export const gatewaysCloseOnLeader: Scenario = gatewaysClose('leader')
 export const gatewaysCloseOnFollower: Scenario = gatewaysClose('follower')
 
-export const replayedNotice: Scenario = {
-  name: 'a lost exit notice that arrives after a restart frees no lock',
+export const delayedNotice: Scenario = {
+  name: 'an exit notice that arrives after a restart frees no lock',
   run: (begin) => {
-    const script = begin({ isForwarded: true })
+    const script = begin({ isOneMachine: false })
     const { leader, others } = script.bootstrap()
     const [holder] = others
     takeLock(script, holder)
-    const replay = exitUnheard(script, holder)
+    const deliver = exitUnheard(script, holder)
     script.check(isLocked(script, leader), 'the lock waits for its timeout')
     holder.start()
     script.settle()
     takeLock(script, holder)
-    replay()
+    deliver()
     script.run(500)
     script.check(script.marks('exit-notice-ignored') === 2, 'both voters ignore the notice')
     script.check(isLocked(script, leader), 'the next run keeps its lock')
@@ -128,17 +131,17 @@ export const replayedNotice: Scenario = {
 export const noticeBeforeNewSession: Scenario = {
   name: 'a late exit notice does not end the lease of the next run',
   run: (begin) => {
-    const script = begin({ isForwarded: true })
+    const script = begin({ isOneMachine: false })
     const { leader, others } = script.bootstrap()
     const campaigns = others.map((from) => script.hold({ from, when: 'pre-vote-request' }))
     const appends = script.hold({ when: 'append' })
-    const replay = exitUnheard(script, leader)
+    const deliver = exitUnheard(script, leader)
     leader.start()
     script.until('the next run leads', () => script.leader() === leader, 4_000)
     for (const held of campaigns) held.drop()
     // A vote request would make the leader step down, usually before a rival has its lease.
     for (const peer of others) script.cut(peer, leader)
-    replay()
+    deliver()
     script.run(200)
     script.check(script.marks('exit-notice-ignored') === 2, 'both voters ignore the notice')
     script.check(script.leader() === leader, 'the next run still leads')
@@ -147,14 +150,15 @@ export const noticeBeforeNewSession: Scenario = {
   },
 }
 
-/** Ends a process whose notices are lost. Returns a function that delivers them after all. */
+/** Ends a process whose notices are delayed. Returns a function that delivers them. */
 function exitUnheard(script: Script, peer: SimulatedPeer): () => void {
   script.isolate(peer)
-  const replay = peer.exit()
+  peer.exit('idle')
+  const deliver = script.simulation.links.takeLastFrames(script.runOf(peer).process)
   script.run(maxTakeoverMs)
   script.heal()
   script.crash(peer)
-  return replay
+  return deliver
 }
 
 function takeLock(script: Script, peer: SimulatedPeer): void {

@@ -1,12 +1,11 @@
 /** Injected bugs in crash evidence and exit notices. `all.ts` explains the rows. */
 import { addressGivenAway } from '../../../src/scenarios/network/address-conflicts.ts'
 import {
+  delayedNotice,
   followerExits,
   gatewaysCloseOnFollower,
-  gatewaysCloseOnLeader,
   leaderExits,
   noticeBeforeNewSession,
-  replayedNotice,
 } from '../../../src/scenarios/state/exit-notices.ts'
 import {
   endingsDuringStall,
@@ -59,7 +58,7 @@ export const evidenceMutations: readonly Mutation[] = [
         replace: 'set(peer, boot.nonce)',
       },
     ],
-    scenario: replayedNotice,
+    scenario: delayedNotice,
   },
   {
     invariant: 'E3',
@@ -72,18 +71,6 @@ export const evidenceMutations: readonly Mutation[] = [
       },
     ],
     scenario: noticeBeforeNewSession,
-  },
-  {
-    invariant: 'X1',
-    name: 'a process that is still writing announces its exit by datagram',
-    edits: [
-      {
-        file: 'cluster/src/host.ts',
-        find: 'if (isIdle) datagrams.send(',
-        replace: 'datagrams.send(',
-      },
-    ],
-    scenario: gatewaysCloseOnLeader,
   },
   {
     invariant: 'X1',
