@@ -64,7 +64,7 @@ await request('rotate', async () => {
 })
 
 const retained = () => stores.flatMap((store) => store.deref()?.name ?? [])
-for (const end = performance.now() + 8_000; performance.now() < end; ) {
+for (const end = performance.now() + 8_000; performance.now() < end;) {
   await delay(20)
   globalThis.gc?.()
   if (retained().length === 0) break

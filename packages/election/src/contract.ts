@@ -165,13 +165,7 @@ export type ElectionEffect =
  * - `interrupted`: this peer lost leadership for another reason.
  */
 export type TransferOutcome =
-  | 'handed-over'
-  | 'not-leader'
-  | 'not-a-voter'
-  | 'busy'
-  | 'unreachable'
-  | 'behind'
-  | 'interrupted'
+  'handed-over' | 'not-leader' | 'not-a-voter' | 'busy' | 'unreachable' | 'behind' | 'interrupted'
 
 /** The names of the election's counters. */
 export type ElectionMark =

@@ -21,9 +21,7 @@ interface Receiver {
 }
 
 type Message =
-  | Answer
-  | Question
-  | ({ nsp: string; command: unknown; id?: number; runs?: unknown[] } & Numbered)
+  Answer | Question | ({ nsp: string; command: unknown; id?: number; runs?: unknown[] } & Numbered)
 
 /** A sender that was declared dead can return within a minute, and complete a large event. */
 const keepPartsMs = 90_000

@@ -77,7 +77,7 @@ export class Timeline {
     const jobsEnd = this.jobClock.dateNow() + limitMs
     const patience = this.jobs.patience(this.#patienceMs)
     let hasFired = false
-    for (let isLast = false; ; ) {
+    for (let isLast = false; ;) {
       await this.clock.drain(settleMs === undefined ? undefined : maxTurnsBeforeJump)
       if (this.#isStopped) throw stoppedError()
       const value = condition()

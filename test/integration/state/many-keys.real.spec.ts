@@ -16,7 +16,7 @@ onEachThread('many keys', function (worker) {
   before(async () => {
     peer = (await bootstrapPeers(1, { cluster: uniqueCluster('many-keys'), worker }))[0] as Peer
     state = peer.state
-    for (let i = 0; i < count; ) {
+    for (let i = 0; i < count;) {
       const transaction = state.transaction()
       do transaction.set(`/many/${nameOf(i)}`, bytes('v'))
       while (++i % 100 > 0)
@@ -40,7 +40,7 @@ onEachThread('many keys', function (worker) {
 
   it('entries reads a subtree in pages', async () => {
     const paths: string[] = []
-    for (let hasMore = true; hasMore; ) {
+    for (let hasMore = true; hasMore;) {
       const page = await state.entries('/', { recursive: true, after: paths.at(-1) })
       assert.equal(page.entries.length, 1_000)
       paths.push(...page.entries.map(({ path }) => path))

@@ -157,7 +157,7 @@ async function rates(
   const table: string[][] = []
   for (const load of rows) {
     for (const group of groups)
-      for (let jobs = 0; jobs < warmUpJobs; ) jobs += ((await group.rate(load)) * runMs) / 1_000
+      for (let jobs = 0; jobs < warmUpJobs;) jobs += ((await group.rate(load)) * runMs) / 1_000
     const samples = groups.map((): number[] => [])
     for (let i = 0; i < repetitions; i++)
       for (const [at, group] of groups.entries()) samples[at]?.push(await group.rate(load))

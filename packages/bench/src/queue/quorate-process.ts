@@ -27,7 +27,7 @@ serve({
   async overfill(name) {
     const [jobs, value] = [queue(peer, name), new Uint8Array(500)]
     const put = () => jobs.put(value, { id: crypto.randomUUID() })
-    for (let isFull = false; !isFull; ) {
+    for (let isFull = false; !isFull;) {
       const results = await Promise.allSettled(Array.from({ length: 1_000 }, put))
       isFull = results.some((one) => one.reason?.code === 'ERR_QUORATE_STORE_FULL')
     }

@@ -3,8 +3,7 @@ import { report } from '@quorate/test-support/processes/parent'
 import { createPeer } from 'quorate'
 
 export type Message =
-  | { readonly type: 'written'; readonly cpuMs: number }
-  | { readonly type: 'stopped' }
+  { readonly type: 'written'; readonly cpuMs: number } | { readonly type: 'stopped' }
 
 const [cluster = '', role] = process.argv.slice(2)
 const peer = await createPeer(

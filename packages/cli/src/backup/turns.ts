@@ -10,7 +10,7 @@ const keysPerTurn = 4_096
 
 /** Lets the event loop run between the slices. @throws the signal's reason */
 export async function inTurns<T>(work: Sliced<T>, signal: AbortSignal | undefined): Promise<T> {
-  for (let keys = 0; ; ) {
+  for (let keys = 0; ;) {
     const slice = work.next()
     if (slice.done === true) return slice.value
     keys += slice.value

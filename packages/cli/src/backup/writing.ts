@@ -99,7 +99,7 @@ async function writeBesideKeys(
 ): Promise<void> {
   const { peer } = writer
   const condition = peer.features.has('restore-keeps-keys') && ({ keepsKeys: true } as const)
-  for (let nodes = batch; ; ) {
+  for (let nodes = batch; ;) {
     const { tree } = accessTo(peer).view.state
     nodes = nodes.filter((node) => {
       const isKept = wouldOverwrite(node, tree.get(node.path))
@@ -174,7 +174,7 @@ async function inBatches<K extends Pick<SavedKey, 'value'>>(
   keys: readonly K[],
   change: (key: K, options: AbortOptions) => Promise<unknown>,
 ): Promise<void> {
-  for (let done = 0; done < keys.length; ) {
+  for (let done = 0; done < keys.length;) {
     const batch: K[] = []
     let bytes = 0
     for (const key of keys.slice(done, done + maxBatch.keys)) {

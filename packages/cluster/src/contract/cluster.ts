@@ -111,12 +111,7 @@ export type ClusterInput =
   | ClusterCommand
 
 export type RejoinCause =
-  | 'damaged'
-  | 'old-image'
-  | 'recovered'
-  | 'kept'
-  | 'mistaken-first'
-  | 'diverged'
+  'damaged' | 'old-image' | 'recovered' | 'kept' | 'mistaken-first' | 'diverged'
 
 /** This peer holds nothing any more, and its ports are about to set its data aside. */
 export interface RejoiningNotice {

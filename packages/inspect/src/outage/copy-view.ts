@@ -129,7 +129,7 @@ function cursorOf({ configuration, tree }: StateCopy): State['cursor'] {
 function keysBelow({ tree, limits }: Pick<StateCopy, 'tree' | 'limits'>, path: string): KeyValue[] {
   checkedPath(path, limits, true)
   const keys: KeyValue[] = []
-  for (let hasMore = true; hasMore; ) {
+  for (let hasMore = true; hasMore;) {
     const page = readSubtree(tree, path, {
       recursive: true,
       after: keys.at(-1)?.path,

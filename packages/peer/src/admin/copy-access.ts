@@ -53,7 +53,7 @@ async function fetchSnapshot(
 ): Promise<Uint8Array[] | undefined> {
   const pieces: Uint8Array[] = []
   let index: number | undefined
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const chunk = await admin.askCopy({ ...source, offset }, signal)
     index ??= chunk?.index
     // A late repetition of the first request can make the member start a second snapshot.

@@ -15,7 +15,7 @@ const maxAncestors = 16
 export function readLineage(): ProcessEntry[] {
   const lineage: ProcessEntry[] = []
   try {
-    for (let pid = process.pid; pid !== 0 && lineage.length <= maxAncestors; ) {
+    for (let pid = process.pid; pid !== 0 && lineage.length <= maxAncestors;) {
       const folder = `/proc/${lineage.length === 0 ? 'self' : pid}`
       const status = readFileSync(`${folder}/status`, 'utf8')
       lineage.push({ pid, status, cmdline: readFileSync(`${folder}/cmdline`, 'utf8') })

@@ -9,12 +9,7 @@ import { toString as asText } from 'uint8arrays/to-string'
 
 /** A JSON value. */
 export type Json =
-  | string
-  | number
-  | boolean
-  | null
-  | readonly Json[]
-  | { readonly [key: string]: Json }
+  string | number | boolean | null | readonly Json[] | { readonly [key: string]: Json }
 
 /** At most 512 bytes as JSON. */
 export type Metadata = { readonly [key: string]: Json }

@@ -31,7 +31,7 @@ function setUp() {
     },
   })
   const pass = (ms: number) => {
-    for (const end = now + ms; now < end; ) {
+    for (const end = now + ms; now < end;) {
       now += 100
       for (const timer of [...timers]) if (timer.at <= now && timers.delete(timer)) timer.callback()
     }

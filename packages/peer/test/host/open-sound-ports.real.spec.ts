@@ -59,7 +59,7 @@ describe('a restart with many keys', () => {
       const start = () => createPeer({ ...options, cluster: `load-${process.pid}`, storage })
       {
         await using first = await start()
-        for (let key = 0; key < keys; ) {
+        for (let key = 0; key < keys;) {
           const transaction = first.state.text.transaction()
           for (let step = 0; step < 100; step++) transaction.set(`/users/${key++}`, 'x')
           await transaction.commit()

@@ -10,12 +10,7 @@ import {
 } from '@quorate/replicated-state'
 
 export type Phase =
-  | 'append'
-  | 'truncation'
-  | 'compaction'
-  | 'installation'
-  | 'large values'
-  | 'reclaiming'
+  'append' | 'truncation' | 'compaction' | 'installation' | 'large values' | 'reclaiming'
 
 export interface Write {
   readonly phase: Phase

@@ -54,7 +54,7 @@ export function semaphoreRules(permits: number): GrantRules {
 /** The holders are the front of the queue, so a binary search finds the first waiter. */
 export function countHolders(queue: readonly Contender[], rules: GrantRules): number {
   let holders = 0
-  for (let high = queue.length; holders < high; ) {
+  for (let high = queue.length; holders < high;) {
     const middle = (holders + high) >> 1
     const rule = rules[(queue[middle] as Contender).mode]
     if (rule?.(queue.slice(0, middle)).length === 0) holders = middle + 1

@@ -39,7 +39,7 @@ async function leadUntilDone<Result>(
   const reporter = new JobReporter(peer, 'election', name)
   const { jobs } = peer
   const { backoff } = policies.election
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     let delayMs = 0
     const leadership = await elected(candidate, reporter, signal)
     const interrupt = new AbortController()

@@ -67,7 +67,7 @@ export async function countBetween(
   if (first === undefined || first > until) return undefined
   if ('every' in rule) return { first, count: Math.floor((until - first) / rule.every) + 1 }
   let count = 1
-  for (let at = nextOfRule(rule, first); at !== undefined && at <= until; ) {
+  for (let at = nextOfRule(rule, first); at !== undefined && at <= until;) {
     if (count === maxCatchUp) {
       return { first, count: Math.floor((count * (until - first)) / (at - first)) + 1 }
     }

@@ -95,7 +95,7 @@ export class Planner {
   async #waitUntil(at: number): Promise<void> {
     const { peer, keys, clock, leaving } = this.#context
     const revisionOf = () => peer.state.local.get(keys.record)?.revision
-    for (const revision = revisionOf(); clock.now() < at && revisionOf() === revision; ) {
+    for (const revision = revisionOf(); clock.now() < at && revisionOf() === revision;) {
       const afterMs = Math.min(at - clock.now(), maxWaitMs)
       if (!(await this.#waiter.wait({ paths: [keys.folder], afterMs }))) return
       // A long wait compares too, because the voters' clocks may have been corrected meanwhile.

@@ -70,7 +70,7 @@ function nearest({ id, members }: GossipPeer, instances: readonly Instance[]): I
 /** Returns the next instance in id order, which stays stable as instances come and go. */
 function after(sorted: readonly Instance[], last: string): Instance | undefined {
   let low = 0
-  for (let high = sorted.length; low < high; ) {
+  for (let high = sorted.length; low < high;) {
     const middle = (low + high) >> 1
     if ((sorted[middle] as Instance).id > last) high = middle
     else low = middle + 1

@@ -161,7 +161,7 @@ export class ShardTask {
   async #keepCalling(): Promise<void> {
     const { time, reporter } = this.#context
     const { shard } = this.#grant
-    for (let failures = 0; this.#shouldRun(); ) {
+    for (let failures = 0; this.#shouldRun();) {
       const end = await this.#callOnce()
       const failure = end.thrown
       if (!this.#shouldRun()) {

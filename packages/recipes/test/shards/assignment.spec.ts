@@ -17,7 +17,7 @@ function shardsOf({ owners }: Model, member: string): number[] {
 
 /** Lets random members release or claim a few shards at a time, until none has anything to do. */
 function settle(model: Model, below: (n: number) => number): void {
-  for (let busy = [...model.members]; busy.length > 0; ) {
+  for (let busy = [...model.members]; busy.length > 0;) {
     const member = busy[below(busy.length)] as string
     const surplus = shardsOf(model, member).slice(shareOf(model, member))
     const claims = shardsToClaim(model, member)

@@ -74,7 +74,7 @@ export class KeysHash {
 
   /** Does one event-loop iteration's share of hashing. */
   work(): void {
-    for (let left = sliceBytes; left > 0 && this.isScanning; ) {
+    for (let left = sliceBytes; left > 0 && this.isScanning;) {
       const list = this.#unscanned.at(-1) as KeyList
       if (this.#position === list.length) {
         this.#unscanned.pop()

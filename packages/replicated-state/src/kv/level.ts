@@ -112,7 +112,7 @@ export class Level {
   /** The last block that does not begin after the path, or else the first block. */
   #blockOf(path: string): number {
     let low = 0
-    for (let high = this.#blocks.length - 1; low < high; ) {
+    for (let high = this.#blocks.length - 1; low < high;) {
       const middle = (low + high + 1) >> 1
       if ((this.#blocks[middle]?.[0] as string) <= path) low = middle
       else high = middle - 1
@@ -124,7 +124,7 @@ export class Level {
 /** How many paths of the block sort before this one. */
 function placeIn(block: readonly string[], path: string): number {
   let low = 0
-  for (let high = block.length; low < high; ) {
+  for (let high = block.length; low < high;) {
     const middle = (low + high) >> 1
     if ((block[middle] as string) < path) low = middle + 1
     else high = middle

@@ -21,11 +21,7 @@ export interface Transaction {
 
 /** Each kind has a row in `operations/operation-kinds.ts`. */
 export type Operation =
-  | KeyOperation
-  | Transaction
-  | LeaseOperation
-  | RestoreOperation
-  | QueueOperation
+  KeyOperation | Transaction | LeaseOperation | RestoreOperation | QueueOperation
 
 /** Why the state refused a step: nothing changed. */
 export type StepError =
@@ -79,11 +75,7 @@ export type Outcome =
 
 /** Why an operation was certainly not applied and never will be. */
 export type NotAppliedReason =
-  | 'overloaded'
-  | 'withdrawn'
-  | 'session-expired'
-  | 'session-closed'
-  | 'no-session'
+  'overloaded' | 'withdrawn' | 'session-expired' | 'session-closed' | 'no-session'
 
 /**
  * A step's key as reported to the submitter. It has no version if it was deleted or only checked.

@@ -23,7 +23,7 @@ export function* sorted<T>(items: T[], compare: (a: T, b: T) => number): Sliced<
   const half = items.length >> 1
   const left = yield* sorted(items.slice(0, half), compare)
   const right = yield* sorted(items.slice(half), compare)
-  for (let l = 0, r = 0; l + r < items.length; ) {
+  for (let l = 0, r = 0; l + r < items.length;) {
     const isLeft =
       r === right.length || (l < left.length && compare(left[l] as T, right[r] as T) <= 0)
     const at = l + r

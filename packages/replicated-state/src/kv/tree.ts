@@ -177,7 +177,7 @@ export class Tree {
     const touched = { keys: new Map(), levels: new Map(), totals: new Map() }
     const earlier: Earlier = { revision, sequence, bytes, list, ...touched }
     this.#recorded = earlier
-    for (let done = 0; ; ) {
+    for (let done = 0; ;) {
       const step = change.next()
       if (step.done === true) {
         this.#recorded = undefined
@@ -239,7 +239,7 @@ export class Tree {
     let removed: readonly KeyValue[] = []
     const top = this.#levels.get(path)
     if (top !== undefined) this.#count(top.above, -top.total)
-    for (let paths = [path]; paths.length > 0; ) {
+    for (let paths = [path]; paths.length > 0;) {
       const keys: KeyValue[] = []
       const below: string[] = []
       for (const each of paths) {

@@ -96,7 +96,7 @@ export function publishCommitted(
   after: number,
 ): void {
   const { log, commitIndex } = store
-  for (let previousIndex = after; previousIndex < commitIndex; ) {
+  for (let previousIndex = after; previousIndex < commitIndex;) {
     const maxCount = Math.min(maxEntriesPerMessage, commitIndex - previousIndex)
     const entries = log.slice(previousIndex + 1, targetPublishedBytes, maxCount)
     const commit = previousIndex + entries.length

@@ -163,7 +163,7 @@ export class Store {
     const share = this.#compaction.deletedKeysPerTurn ?? deletedKeysPerTurn
     const pauseAt = this.appliedIndex + restoredEntriesPerTurn
     const last = Math.min(this.#commitIndex, pauseAt < this.#restoredIndex ? pauseAt : Infinity)
-    for (let left = share; this.appliedIndex < last && left >= 0; ) {
+    for (let left = share; this.appliedIndex < last && left >= 0;) {
       const entry = this.log.entry(this.appliedIndex + 1) as Entry
       const count = this.#sliced === undefined ? this.#copy.countImplied(entry) : share + 1
       left -= count

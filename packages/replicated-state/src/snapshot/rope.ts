@@ -34,7 +34,7 @@ export class Rope {
     const first = this.together(from, length)
     if (first.length >= length) return first
     const bytes = new Uint8Array(length)
-    for (let at = 0; at < length; ) {
+    for (let at = 0; at < length;) {
       const next = this.together(from + at, length - at)
       bytes.set(next, at)
       at += next.length

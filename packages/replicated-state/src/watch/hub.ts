@@ -178,7 +178,7 @@ export class WatchHub {
   /** The watches that see whatever changes directly below that path. */
   #above(parent: string): readonly Watched[] {
     const above = [this.#direct.get(parent), this.#recursive.get(parent)]
-    for (let at = parent; at !== rootPath && this.#recursive.size > 0; ) {
+    for (let at = parent; at !== rootPath && this.#recursive.size > 0;) {
       at = parentOf(at)
       above.push(this.#recursive.get(at))
     }

@@ -39,7 +39,7 @@ describe('an entry that is acknowledged as stored', () => {
     bench.follow('b', 1)
     bench.append('b', 1, 0, [opening, ...operations(1, 9)], 11)
     bench.persist()
-    for (let at = bench.state.deadline(); at !== undefined && at <= bench.now + 1; ) {
+    for (let at = bench.state.deadline(); at !== undefined && at <= bench.now + 1;) {
       bench.step({ type: 'tick' }, Math.max(0, at - bench.now))
       bench.persist()
       at = bench.state.deadline()

@@ -30,7 +30,7 @@ function operations(from: number, to: number): Entry[] {
 
 /** Runs incremental work to completion, with a fast disk. */
 function finish(bench: Bench): void {
-  for (let at = bench.state.deadline(); at !== undefined && at <= bench.now + 1; ) {
+  for (let at = bench.state.deadline(); at !== undefined && at <= bench.now + 1;) {
     bench.step({ type: 'tick' }, at - bench.now)
     bench.persist()
     at = bench.state.deadline()

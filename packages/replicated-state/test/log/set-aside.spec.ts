@@ -40,7 +40,7 @@ function join(bench: Bench, count: number) {
 
 function finish(bench: Bench): void {
   bench.persist()
-  for (let at = bench.state.deadline(); at !== undefined && at <= bench.now + 1; ) {
+  for (let at = bench.state.deadline(); at !== undefined && at <= bench.now + 1;) {
     bench.step({ type: 'tick' }, Math.max(0, at - bench.now))
     bench.persist()
     at = bench.state.deadline()

@@ -26,7 +26,7 @@ describe('frames', () => {
     for (const largest of [1, 7, 1_000, 65_536, joined.byteLength]) {
       const read: Uint8Array[] = []
       const reader = new FrameReader((frame) => read.push(frame))
-      for (let offset = 0; offset < joined.byteLength; ) {
+      for (let offset = 0; offset < joined.byteLength;) {
         const end = offset + 1 + integerBelow(random, largest)
         assert.equal(reader.push(joined.subarray(offset, end)), true)
         offset = end

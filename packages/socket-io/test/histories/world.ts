@@ -131,7 +131,7 @@ export class World {
     return (count = Infinity) => {
       isHolding = false
       for (const [process, frames] of held)
-        for (let left = count; left > 0 && frames.length > 0; ) {
+        for (let left = count; left > 0 && frames.length > 0;) {
           if (hasEvent(frames[0])) left--
           delivered.call(process, frames.shift())
         }
@@ -140,7 +140,7 @@ export class World {
 
   /** Lets time pass, in steps that are too short for the cluster to skip its heartbeats. */
   async wait(ms) {
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       const next = Math.min(end, this.now + 30_000, this.#returns[0]?.to ?? end)
       await this.cluster.advance(Math.max(0, next - this.now))
       while (this.#returns[0]?.to <= this.now) this.#returns.shift().end()

@@ -8,8 +8,7 @@ import { monotonicMs } from '../monotonic.ts'
 import { report } from '../processes/parent.ts'
 
 export type Order =
-  | { readonly type: 'start'; readonly options: PeerOptions }
-  | { readonly type: 'look' }
+  { readonly type: 'start'; readonly options: PeerOptions } | { readonly type: 'look' }
 
 /** A peer's status. `founding` has its bootstrap counters, which show why a peer is not ready. */
 export interface PeerStatus {

@@ -93,7 +93,7 @@ export class Watches<Watcher> {
       this.remove(watcher, path, fired & (data | children))
     }
     if (this.#recursive === 0 || (fired & recursive) === 0) return reached
-    for (let at = path; at !== rootPath; ) {
+    for (let at = path; at !== rootPath;) {
       at = parentOf(at)
       for (const [watcher, kinds] of this.#watchersOf(at, budget)) {
         if ((kinds & recursive) !== 0 && !this.#removed.has(watcher)) reached.add(watcher)

@@ -158,7 +158,7 @@ export class Bench {
 
   /** Lets time pass, while these clients ping. */
   pass(forMs: number, ...pinging: Socket[]): void {
-    for (const until = this.now + forMs; this.now < until; ) {
+    for (const until = this.now + forMs; this.now < until;) {
       this.now += 50
       this.input({ type: 'tick' })
       for (const socket of pinging) socket.request(opcodes.ping)

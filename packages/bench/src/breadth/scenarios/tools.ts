@@ -126,7 +126,7 @@ async function starts(stage: Stage) {
     'writes until a snapshot is stored',
     10,
     async () => {
-      for (const before = compactions(); compactions() === before; ) await write()
+      for (const before = compactions(); compactions() === before;) await write()
     },
     maxStallMs,
   )

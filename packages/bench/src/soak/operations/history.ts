@@ -48,7 +48,7 @@ export function drawHistory(seed: number, departures: number): History {
   const size = voters + fleet.below(3)
   const initial = Array.from({ length: size }, () => ({ ...fleet.start(), listedAfterMs: 0 }))
   const steps: Step[] = []
-  for (let left = departures; left > 0; ) {
+  for (let left = departures; left > 0;) {
     const step = fleet.next(majority(voters))
     steps.push(step)
     if (step.type === 'stop' || step.type === 'kill') left--

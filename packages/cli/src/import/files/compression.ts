@@ -34,7 +34,7 @@ function gunzip(bytes: Bytes): AsyncIterable<Uint8Array> {
 function* unsnap(bytes: Bytes): Generator<Uint8Array> {
   const mark = bytes.subarray(0, snappyMark.length)
   if (!mark.equals(snappyMark.subarray(0, mark.length))) throw new Error('incorrect header')
-  for (let at = snappyHeaderBytes; at + 4 <= bytes.length; ) {
+  for (let at = snappyHeaderBytes; at + 4 <= bytes.length;) {
     const length = bytes.subarray(at, at + 4).readUInt32BE()
     const end = at + 4 + length
     if (end > bytes.length) return

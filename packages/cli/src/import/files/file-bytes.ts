@@ -40,7 +40,7 @@ export class FileBytes implements Bytes {
 
   #load(start: number, end: number): void {
     const window = Buffer.allocUnsafe(Math.max(end - start, 0))
-    for (let at = 0; at < window.length; ) {
+    for (let at = 0; at < window.length;) {
       const read = () => readSync(this.#descriptor, window, at, window.length - at, start + at)
       const count = orUnreadable(read)
       if (count === 0) throw damaged(`${this.#path} has become shorter`)

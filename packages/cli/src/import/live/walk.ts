@@ -50,7 +50,7 @@ export async function walk(walking: Walking): Promise<Pass> {
       if (!isAbove || `${root}/`.startsWith(`${child}/`)) paths.push(child)
     }
   }
-  for (let done = 0; done < paths.length; ) {
+  for (let done = 0; done < paths.length;) {
     const batch = paths.slice(done, done + nodesInFlight)
     await Promise.all(batch.map(visit))
     done += batch.length

@@ -59,7 +59,7 @@ async function commitInTurn(address: QueueAddress, round: Round): Promise<boolea
   const { peer, path } = address
   const { signal } = round
   using turn = new Turn(peer.state, { path: `${path}/items`, maxWaitMs: 1_000, signal })
-  for (let limit = Number.POSITIVE_INFINITY; ; ) {
+  for (let limit = Number.POSITIVE_INFINITY; ;) {
     await turn.wait()
     signal?.throwIfAborted()
     if (portOf(peer).isEnabled()) return false

@@ -65,7 +65,7 @@ export async function appendRecord(path: string, record: Uint8Array): Promise<vo
   const end = [...recordsOf(log)].at(-1)?.end ?? 0
   if (log.length > nextPlace(end)) throw new Error(`${path} ends with an unfinished write`)
   const parts: Uint8Array[] = []
-  for (let at = log.length, from = 0; from < record.length; ) {
+  for (let at = log.length, from = 0; from < record.length;) {
     const start = nextPlace(at)
     const piece = record.subarray(from, from + blockBytes - (start % blockBytes) - headerBytes)
     const isLast = from + piece.length === record.length
@@ -156,7 +156,7 @@ function endOfFragment(log: Buffer, at: number): number | undefined {
  */
 function hasLaterRecord(log: Buffer, torn: number): boolean {
   let bytesLeft = searchedBytes
-  for (let at = torn; at + headerBytes <= log.length && bytesLeft > 0; ) {
+  for (let at = torn; at + headerBytes <= log.length && bytesLeft > 0;) {
     const end = endOfFragment(log, at)
     const isWhole = end !== undefined && fragmentAt(log, at) !== undefined
     const isBeginning = log[at + 6] === fragment.full || log[at + 6] === fragment.first
