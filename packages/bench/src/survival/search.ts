@@ -1,6 +1,6 @@
 /** Searches for the longest fault that costs no lock. */
 
-/** A holder counts on only 94% of the timeout, because clocks may drift. */
+/** A holder counts on only 83% of the timeout, because clocks may drift or slew. */
 export const maxPercent = 90
 const stepPercent = 5
 

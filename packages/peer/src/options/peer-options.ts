@@ -335,9 +335,9 @@ export interface PeerOptions {
   /**
    * Frees this peer's locks and leadership at once when its process ends through `process.exit()`,
    * an uncaught exception or an unhandled rejection. It needs no crash evidence. The usual timeouts
-   * apply while a child process runs, with `worker` or QUIC, and on Windows. Requests in flight,
-   * background commands and the writes of a very slow exit need a fencing token. Unsafe behind a
-   * service mesh or proxy.
+   * apply while a child process runs, with `worker`, without direct TCP links, and on Windows.
+   * Requests in flight, background commands and the writes of a very slow exit need a fencing token.
+   * Unsafe behind a service mesh or proxy.
    * See "Exit notices" in docs/explanation/crash-evidence.md.
    * @default false
    */

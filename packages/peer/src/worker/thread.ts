@@ -154,7 +154,7 @@ async function open(settings: WorkerSettings): Promise<void> {
   // However this thread exits, this runs before its sockets close.
   process.once('exit', () => holding.close())
   // A peer in the main thread may ask for a report at the exit.
-  if (options.releaseOnExit) skipLookupsInReports()
+  skipLookupsInReports()
   let thread: Thread | undefined
   let ports: RuntimePorts | undefined
   // Only a halt can come before the ports are open.

@@ -5,8 +5,8 @@ import { Cron, type CronOptions } from 'croner'
 export type CronRule = { readonly cron: string; readonly timeZone: string }
 
 /**
- * A parsed text takes 80 KB for croner's table of years, so only the latest ones are kept. A `Map` would
- * not do: its outgrown tables keep deleted entries alive until a full garbage collection.
+ * A parsed text takes about 3 KB, so only the latest ones are kept. A `Map` would not do:
+ * its outgrown tables keep deleted entries alive until a full garbage collection.
  */
 const parsed: (CronRule & { readonly parser: Cron })[] = []
 const maxParsed = 16
