@@ -54,7 +54,11 @@ describe('a client that writes raw yamux frames', () => {
     const pieces = [...protocols.slice(0, -1)].map((piece) => data(1, piece))
     const { heard } = await answersTo(Buffer.concat([opening(1), ...pieces, pings(1)]))
     await until('the final ping is answered', () => heard.at(-1)?.[1] === 2)
-    assert.equal(heard.length, 1)
+    // Type and flags: the stream's acknowledgement, and the answer to the ping.
+    assert.deepEqual(
+      heard.map((frame) => `${frame[1]} ${frame[3]}`),
+      ['1 2', '2 2'],
+    )
   })
 
   it('is disconnected when it starts an oversized frame', async () => {
