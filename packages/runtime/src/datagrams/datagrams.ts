@@ -26,6 +26,9 @@ export const maxMessageBytes = 1_350
 /** A shorter datagram is not a message. The probe of `verify` is one byte. */
 const minDatagramBytes = 2
 
+/** Bun reports an ICMP answer to an earlier datagram as an error of the socket, which still works. */
+const undelivered: readonly unknown[] = ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH']
+
 const receiveBufferBytes = 4 * 2 ** 20
 const maxParsedAddresses = 4_096
 const maxHeard = 4_096
@@ -75,7 +78,10 @@ export async function bindDatagrams(options: DatagramOptions): Promise<BoundData
       resolve()
     })
   })
-  socket.on('error', warn)
+  socket.on('error', (error: NodeJS.ErrnoException) => {
+    if (undelivered.includes(error.code)) options.counters.datagramSendErrors++
+    else warn(error)
+  })
   try {
     socket.setRecvBufferSize(receiveBufferBytes)
   } catch {
