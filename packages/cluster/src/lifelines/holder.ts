@@ -156,11 +156,12 @@ export class LifelineHolder implements Component {
       pair = { ...pair, ...fresh, excused: 0, phase: 'idle', problem: undefined }
       this.#pairs.set(voter, pair)
     }
-    if (pair.isCutOff) {
+    const wasCutOff = pair.isCutOff
+    pair.isCutOff = member.status !== 'alive' || silence.state === 'cutOff'
+    if (wasCutOff || pair.isCutOff) {
       pair.excused = pair.attempts
       if (pair.problem === 'unreachable' && member.status === 'alive') pair.problem = undefined
     }
-    pair.isCutOff = member.status !== 'alive' || silence.state === 'cutOff'
     if (!isDue(this.#askAt(voter, pair), now)) return
     pair.askAt = now + firstRetryMs
     if (this.#mustWait) return
@@ -171,6 +172,7 @@ export class LifelineHolder implements Component {
     pair.phase = 'asked'
     pair.number = ++this.#requests
     pair.attempts++
+    if (pair.isCutOff) pair.excused = pair.attempts
     const wantsTrial = now >= (pair.passedAt[1] ?? Number.NEGATIVE_INFINITY) + rememberedMs
     connections.sendAdminDirectly(voter, { askLifelines: { number: pair.number, wantsTrial } }, now)
   }

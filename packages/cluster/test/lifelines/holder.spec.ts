@@ -132,6 +132,16 @@ describe("the holder's side of lifelines", () => {
     })
   }
 
+  it('excuses its failed requests in the step in which it is cut off, and those that follow', () => {
+    const { holder, parts, asked } = timesOf({ liveCount: 3 })
+    assert.equal(holder.status.state, 'unreachable')
+    parts.silence.state = 'cutOff'
+    holder.work(10_000)
+    assert.equal(holder.status.state, 'few-voters')
+    for (const now of [20_000, 40_000, 60_000, 80_000]) holder.work(now)
+    assert.deepEqual([asked.length, holder.status.state], [8, 'few-voters'])
+  })
+
   it('has no deadline while its peer has left one cluster for another', () => {
     const { holder, parts, asked } = timesOf({ liveCount: 3 })
     const { configuration } = parts.state
