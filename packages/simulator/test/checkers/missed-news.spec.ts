@@ -30,3 +30,21 @@ describe('the checker of P1', () => {
     assert.ok(Math.abs(every / usual - 17) < 4, `${usual} calls a step`)
   })
 })
+
+describe('a peer that is cut off', () => {
+  it('calls its components in the step that finds this', () => {
+    const script = new Script()
+    const [peer] = script.bootstrap().others
+    const { agenda, membership } = script.of(peer)
+    let newsCount = 0
+    agenda.all.begin.push({
+      begin() {
+        if (!membership.isolation.isCutOff) newsCount = agenda.context.newsCount
+      },
+    })
+    script.run(2_000)
+    script.isolate(peer)
+    script.until('it is cut off', () => membership.isolation.isCutOff, 5_000)
+    assert.ok(agenda.context.newsCount > newsCount)
+  })
+})
