@@ -1,6 +1,6 @@
 /**
- * Timing belongs to the cluster, not to a peer. It is fixed at bootstrap and stored in the log, and
- * a joining peer with different options is refused. Durations are milliseconds of monotonic time.
+ * Timing belongs to the cluster, not to a peer. It is stored in the log, and a joining peer with
+ * different options adopts it. Durations are milliseconds of monotonic time.
  */
 export interface Timing {
   /** The leader's heartbeat interval. A lower value detects a hang sooner but adds idle traffic. */
