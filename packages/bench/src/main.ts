@@ -15,6 +15,7 @@ const programs = new Map([
   ['many', './membership/many.ts'],
   ['membership', './membership/main.ts'],
   ['messages', './messages/main.ts'],
+  ['outage', './survival/outage.ts'],
   ['pages', './compare/write-pages.ts'],
   ['partitions', './partitions/main.ts'],
   ['queue', './queue/main.ts'],

@@ -29,7 +29,8 @@ process.on('message', () => {
   const isSettled =
     held?.isHeld === true &&
     peer.state.session.status === 'connected' &&
-    voters.length - missing.length === 3 &&
+    voters.length >= 3 &&
+    missing.length === 0 &&
     peer.members.list().every(({ status }) => status === 'alive')
   report<Message>({ type: 'view', locks, isLeader: peer.isLeader, isSettled })
 })

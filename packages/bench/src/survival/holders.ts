@@ -1,4 +1,4 @@
-/** Three voters on disk that each hold a lock, on a network of their own, and the faults that they get. */
+/** Peers on disk that each hold a lock, on a network of their own, and the faults that they get. */
 import { randomBytes } from 'node:crypto'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
@@ -7,6 +7,7 @@ import { until } from '@quorate/test-support/until'
 import type { PeerOptions } from 'quorate'
 import { Forked, scratchDirectory } from '../harness/child.ts'
 import type { Message } from './holder.ts'
+import { limitProcessor } from './processor-limit.ts'
 
 export const faults = ['silence', 'pause'] as const
 
@@ -18,6 +19,14 @@ export interface Trial {
   readonly pausesLeader: boolean
 }
 
+export interface Choices extends Pick<PeerOptions, 'timing' | 'worker' | 'crashEvidence'> {
+  /** Each process's share of the processor, in thousandths of a core. By default it has no limit. */
+  readonly millicores?: number | undefined
+}
+
+type Holder = Forked<Message, 'view'>
+type View = Extract<Message, { type: 'view' }>
+
 const port = 7_400
 const limitMs = 120_000
 /** Lets the links recover from the previous trial. */
@@ -25,14 +34,15 @@ const restMs = 2_000
 
 export class Holders {
   readonly #lan: Lan
-  readonly #peers: readonly Forked<Message, 'view'>[]
+  readonly #start: (number: number) => Holder
+  readonly #peers: Holder[]
 
-  constructor(program: string, lan: Lan, choices: Pick<PeerOptions, 'timing' | 'worker'>) {
+  constructor(program: string, lan: Lan, { millicores, ...choices }: Choices) {
     const directory = scratchDirectory()
     const secret = randomBytes(32).toString('base64')
     const seeds = lan.numbers.map((number) => `${lan.addressOf(number)}:${port}`)
     this.#lan = lan
-    this.#peers = lan.numbers.map((number) => {
+    this.#start = (number) => {
       const options: PeerOptions = {
         cluster: 'survival',
         name: `p${number}`,
@@ -41,19 +51,21 @@ export class Holders {
         listen: { host: lan.addressOf(number), port },
         discovery: { lan: false, seeds },
         storage: join(directory, `p${number}`),
-        crashEvidence: 'off',
         acceptRisks: ['temporary-storage'],
         ...choices,
       }
       const [execPath, ...execArgv] = [...lan.enter(number), process.execPath]
       // Linux gives each session its own share of the processor, as separate hosts would have.
-      return new Forked(program, [JSON.stringify(options)], {
+      const peer: Holder = new Forked(program, [JSON.stringify(options)], {
         execPath,
         execArgv,
         limitMs,
         detached: true,
       })
-    })
+      if (millicores !== undefined) limitProcessor(peer.process, millicores)
+      return peer
+    }
+    this.#peers = lan.numbers.map(this.#start)
   }
 
   async ready(): Promise<void> {
@@ -61,8 +73,8 @@ export class Holders {
     await this.#settled()
   }
 
-  /** Returns whether all three kept their locks. */
-  async survive({ fault, ms, sessionTimeoutMs, pausesLeader }: Trial): Promise<boolean> {
+  /** Returns how many peers lost their locks. */
+  async lostIn({ fault, ms, sessionTimeoutMs, pausesLeader }: Trial): Promise<number> {
     // The fault begins at a random point between two keep-alives.
     await delay(restMs + (Math.random() * sessionTimeoutMs) / 10)
     const before = await this.#settled()
@@ -75,14 +87,26 @@ export class Holders {
     // After this, only a renewal since the fault can have kept a lock.
     await delay(sessionTimeoutMs - ms)
     const after = await this.#settled()
-    return after.every(({ locks }, i) => locks === before[i]?.locks)
+    return after.filter(({ locks }, i) => locks !== before[i]?.locks).length
+  }
+
+  /** Kills the leader and starts it again. Returns how many of the others lost their locks. */
+  async lostInRestart(sessionTimeoutMs: number): Promise<number> {
+    const before = await this.#settled()
+    const leader = before.findIndex(({ isLeader }) => isLeader)
+    await this.#peers[leader]?.kill()
+    const restarted = this.#start(leader + 1)
+    this.#peers[leader] = restarted
+    await Promise.all([restarted.next('ready'), delay(sessionTimeoutMs)])
+    const after = await this.#settled()
+    return after.filter(({ locks }, i) => i !== leader && locks !== before[i]?.locks).length
   }
 
   async kill(): Promise<void> {
     await Promise.all(this.#peers.map((peer) => peer.kill()))
   }
 
-  #settled(): Promise<Extract<Message, { type: 'view' }>[]> {
+  #settled(): Promise<View[]> {
     const look = async () => {
       const views = await Promise.all(this.#peers.map((peer) => peer.ask('view', 'view')))
       return views.every((it) => it.isSettled) && views.some((it) => it.isLeader) && views

@@ -2,18 +2,14 @@
  * What each timing preset survives: the longest silence of the whole network, and the longest pause
  * of a holder, that cost no lock. The presets run at the same time, because a trial mostly waits.
  */
-import { fork } from 'node:child_process'
-import { once } from 'node:events'
 import { loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
 import { datacenterTiming, economyTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
-import { Lan } from '@quorate/test-support/net/lan'
-import { nameOfRun, unsupportedReason } from '@quorate/test-support/net/namespaces'
-import { installedProgram } from '@quorate/tools/built-program'
 import { machine } from '../harness/machine.ts'
 import { markdown } from '../harness/markdown.ts'
 import { isWhole, requireUsage } from '../harness/usage.ts'
-import { faults, Holders } from './holders.ts'
+import { faults, type Holders } from './holders.ts'
+import { openNetworks } from './networks.ts'
 import { longestPercent, maxPercent } from './search.ts'
 
 /** The default timing with a session as short as etcd's shortest lease. */
@@ -44,25 +40,21 @@ requireUsage(
     isWhole(search.fromPercent, 1, 100),
   `survival [--timing ${all}] [--trials 10] [--from PERCENT]`,
 )
-const reason = unsupportedReason()
-if (reason !== undefined) {
-  console.error(`The benchmark cannot run here: ${reason}`)
-  process.exit(2)
-}
 
-const program = await installedProgram(new URL('holder.ts', import.meta.url))
-const cleaner = fork(new URL(import.meta.resolve('@quorate/test-support/net/cleanup')))
-await once(cleaner, 'message')
-const clusters = names.map((timing) => {
-  const lan = new Lan(3, { run: nameOfRun(cleaner.pid ?? 0) })
-  const choices = { timing: timing === 'short' ? short : timing, worker: timing === 'datacenter' }
-  return { timing, holders: new Holders(program, lan, choices) }
-})
+const networks = await openNetworks()
+const clusters = names.map((timing) => ({
+  timing,
+  holders: networks.start(3, {
+    timing: timing === 'short' ? short : timing,
+    worker: timing === 'datacenter',
+    crashEvidence: 'off',
+  }),
+}))
 await Promise.all(clusters.map(({ holders }) => holders.ready()))
 const rows = await Promise.all(clusters.map(({ timing, holders }) => measure(timing, holders)))
 console.log(`\n${machine}, ${search.trials} trials\n`)
 console.log(markdown(['`timing`', 'Session timeout', 'Silent network', 'Paused holder'], rows))
-cleaner.disconnect()
+networks.close()
 
 async function measure(timing: Preset, holders: Holders): Promise<string[]> {
   const { sessionTimeoutMs } = presets[timing]
@@ -74,7 +66,7 @@ async function measure(timing: Preset, holders: Holders): Promise<string[]> {
     const passes = async (percent: number, trial: number) => {
       const pausesLeader = trial % 2 === 0
       const ms = msOf(percent)
-      const isKept = await holders.survive({ fault, ms, sessionTimeoutMs, pausesLeader })
+      const isKept = (await holders.lostIn({ fault, ms, sessionTimeoutMs, pausesLeader })) === 0
       const outcome = `${isKept ? 'kept' : 'lost'}; load average ${loadavg()[0]?.toFixed(1)}`
       console.log(`${timing}, ${fault} of ${describe(percent)}, trial ${trial + 1}: ${outcome}`)
       return isKept
