@@ -17,6 +17,9 @@ const datagramsPerTurn = 32
 
 const turnMs = 0.05
 
+/** A replica does the next slice of work after 1 ms, on a timer that fires up to 1.2 ms late. */
+export const maxTurnMs = 2.2
+
 export type Arrival = 'datagram' | 'stream' | 'disk'
 
 interface QueuedInput {

@@ -11,10 +11,9 @@ import type { Observer } from '../../observe/observer.ts'
 import type { SimulatedPeer } from '../../peer.ts'
 import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
+import { maxTurnMs } from '../../world/process.ts'
 
 const writeEveryMs = 400
-/** A replica does the next slice of work after 1 ms, on a timer that fires up to 1.2 ms late. */
-const maxTurnMs = 2.2
 
 export class Healing implements Observer {
   operations = 0

@@ -5,8 +5,10 @@
 
 import { majority, type PeerId, safetyPeriodOf } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
+import type { ProcessRun } from '../../process-run.ts'
 import type { Simulation } from '../../simulation.ts'
 import { chronySlew } from '../../world/clock.ts'
+import { maxTurnMs } from '../../world/process.ts'
 
 /** How long `ready()` may take with a small store, unless three safety periods are longer. */
 const readyMs = 15_000
@@ -18,6 +20,8 @@ export function isReady({ run }: SimulatedPeer): boolean {
 
 export class Replacements {
   readonly #simulation: Simulation
+  /** The size of each run's tree at the last look, and the sum of its increases. */
+  readonly #copies = new WeakMap<ProcessRun, { size: number; keys: number }>()
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation
@@ -53,11 +57,30 @@ export class Replacements {
     )
   }
 
+  /**
+   * The time that the run may need to find and delete the keys that it has copied. The promise counts
+   * from catching up, and a plan may slow that to one key per iteration. Call this repeatedly while it joins.
+   */
+  deletionMs(run: ProcessRun | undefined): number {
+    if (run === undefined) return 0
+    const { size } = run.host.cluster.state.tree
+    const last = this.#copies.get(run) ?? { size: 0, keys: 0 }
+    const keys = last.keys + Math.max(size - last.size, 0)
+    this.#copies.set(run, { size, keys })
+    return (2 * keys * maxTurnMs) / this.#simulation.plan.deletedKeysPerTurn
+  }
+
   awaitReady(peer: SimulatedPeer): void {
-    const boundMs = Math.max(readyMs, 3 * this.periodMs)
-    if (this.#simulation.until(() => isReady(peer), boundMs, 5)) return
+    const { world } = this.#simulation
+    const since = world.now
+    const usualMs = Math.max(readyMs, 3 * this.periodMs)
+    const boundMs = () => usualMs + this.deletionMs(peer.run)
+    const isOver = () => isReady(peer) || world.now >= since + boundMs()
+    this.#simulation.until(isOver, Number.POSITIVE_INFINITY, 5)
+    if (isReady(peer)) return
     const reason = peer.run?.host.cluster.voteWaitReason
-    this.#simulation.report('V5', `${peer.name} is not ready after ${boundMs} ms: ${reason}`)
+    const text = `${peer.name} is not ready after ${boundMs().toFixed(0)} ms: ${reason}`
+    this.#simulation.report('V5', text)
   }
 
   /** Whatever the disks do, `ready()` resolves within five safety periods of the last change of the voters. */

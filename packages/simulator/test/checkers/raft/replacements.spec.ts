@@ -22,7 +22,40 @@ function reportsIfRemovedAfter(afterMs) {
   return reports
 }
 
+/** What V5 reports if a new replica copies 3,000 keys, and is ready after `afterMs`. */
+function reportsIfReadyAfter(afterMs, deletedKeysPerTurn) {
+  const world = { now: 0 }
+  const cluster = { state: { tree: { size: 3_000 } }, settings: { timing: lanTiming } }
+  const run = { host: { cluster } }
+  const reports = []
+  const checker = new Replacements({
+    world,
+    plan: { deletedKeysPerTurn },
+    runs: () => [run],
+    report: (_, text) => reports.push(text),
+    until: (holds, withinMs) => {
+      while (!holds() && world.now < withinMs) cluster.isReady = ++world.now >= afterMs
+      return holds()
+    },
+  })
+  cluster.voteWaitReason = 'it waits'
+  checker.awaitReady({ name: 'new', run })
+  return reports
+}
+
 describe('the checker of V5', () => {
+  it('gives a new replica the time to delete its keys at the pace of the plan', () => {
+    assert.deepEqual(reportsIfReadyAfter(28_000, 1), [])
+    assert.deepEqual(reportsIfReadyAfter(29_000, 1), ['new is not ready after 28200 ms: it waits'])
+  })
+
+  it('gives a new replica 15 s at the shipped pace', () => {
+    assert.deepEqual(reportsIfReadyAfter(15_000, 4_096), [])
+    assert.deepEqual(reportsIfReadyAfter(15_010, 4_096), [
+      'new is not ready after 15003 ms: it waits',
+    ])
+  })
+
   it("counts six safety periods on the leader's clock, which chrony may make 8.3% fast", () => {
     assert.deepEqual(reportsIfRemovedAfter(27_700), [])
     assert.deepEqual(reportsIfRemovedAfter(27_680), [
