@@ -47,7 +47,8 @@ export class KeptMajority {
     for (const run of this.#simulation.runs()) {
       const { isReady, voteWaitReason } = run.host.cluster
       if (run.host.isSessionHeld && !this.#joinedAt.has(run)) this.#joinedAt.set(run, world.now)
-      const caughtUpAt = this.#joinedAt.get(run) ?? run.startedAt + this.#cluster.deletionMs(run)
+      const caughtUpAt =
+        this.#joinedAt.get(run) ?? run.startedAt + this.#cluster.sampleDeletionMs(run)
       const waitedMs = world.now - caughtUpAt
       if (!isReady && !this.#departed.has(run) && waitedMs > 3 * periodMs)
         report(`${run.name} is not ready after three safety periods: ${voteWaitReason}`)

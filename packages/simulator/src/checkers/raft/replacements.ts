@@ -13,6 +13,9 @@ import { maxTurnMs } from '../../world/process.ts'
 /** How long `ready()` may take with a small store, unless three safety periods are longer. */
 const readyMs = 15_000
 
+/** A replica that copies keys without end must still break V5. */
+const maxDeletionMs = 300_000
+
 /** Whether the peer's `ready()` would resolve. */
 export function isReady({ run }: SimulatedPeer): boolean {
   return run?.host.cluster.isReady === true
@@ -58,24 +61,32 @@ export class Replacements {
   }
 
   /**
-   * The time that the run may need to find and delete the keys that it has copied. The promise counts
-   * from catching up, and a plan may slow that to one key per iteration. Call this repeatedly while it joins.
+   * Records the size of the run's tree, and returns the time to find and delete all keys that it has
+   * copied. V5 counts from catching up, which is slow if a plan deletes one key per iteration.
+   * Call this repeatedly while the run joins.
    */
-  deletionMs(run: ProcessRun | undefined): number {
+  sampleDeletionMs(run: ProcessRun | undefined): number {
     if (run === undefined) return 0
     const { size } = run.host.cluster.state.tree
     const last = this.#copies.get(run) ?? { size: 0, keys: 0 }
     const keys = last.keys + Math.max(size - last.size, 0)
     this.#copies.set(run, { size, keys })
-    return (2 * keys * maxTurnMs) / this.#simulation.plan.deletedKeysPerTurn
+    return Math.min(
+      (2 * keys * maxTurnMs) / this.#simulation.plan.deletedKeysPerTurn,
+      maxDeletionMs,
+    )
   }
 
   awaitReady(peer: SimulatedPeer): void {
     const { world } = this.#simulation
     const since = world.now
     const usualMs = Math.max(readyMs, 3 * this.periodMs)
-    const boundMs = () => usualMs + this.deletionMs(peer.run)
-    const isOver = () => isReady(peer) || world.now >= since + boundMs()
+    let joinedAfterMs = Number.POSITIVE_INFINITY
+    const boundMs = () => usualMs + Math.min(joinedAfterMs, this.sampleDeletionMs(peer.run))
+    const isOver = () => {
+      if (peer.run?.host.isSessionHeld) joinedAfterMs = Math.min(joinedAfterMs, world.now - since)
+      return isReady(peer) || world.now >= since + boundMs()
+    }
     this.#simulation.until(isOver, Number.POSITIVE_INFINITY, 5)
     if (isReady(peer)) return
     const reason = peer.run?.host.cluster.voteWaitReason

@@ -23,7 +23,7 @@ function reportsIfRemovedAfter(afterMs) {
 }
 
 /** What V5 reports if a new replica copies 3,000 keys, and is ready after `afterMs`. */
-function reportsIfReadyAfter(afterMs, deletedKeysPerTurn) {
+function reportsIfReadyAfter(afterMs, deletedKeysPerTurn, step = () => {}) {
   const world = { now: 0 }
   const cluster = { state: { tree: { size: 3_000 } }, settings: { timing: lanTiming } }
   const run = { host: { cluster } }
@@ -34,7 +34,10 @@ function reportsIfReadyAfter(afterMs, deletedKeysPerTurn) {
     runs: () => [run],
     report: (_, text) => reports.push(text),
     until: (holds, withinMs) => {
-      while (!holds() && world.now < withinMs) cluster.isReady = ++world.now >= afterMs
+      while (!holds() && world.now < withinMs) {
+        cluster.isReady = ++world.now >= afterMs
+        step(run.host, world.now)
+      }
       return holds()
     },
   })
@@ -47,6 +50,24 @@ describe('the checker of V5', () => {
   it('gives a new replica the time to delete its keys at the pace of the plan', () => {
     assert.deepEqual(reportsIfReadyAfter(28_000, 1), [])
     assert.deepEqual(reportsIfReadyAfter(29_000, 1), ['new is not ready after 28200 ms: it waits'])
+  })
+
+  it('gives a new replica only 15 s once it has a session', () => {
+    const join = (host, now) => {
+      host.isSessionHeld = now >= 2_000
+    }
+    assert.deepEqual(reportsIfReadyAfter(18_000, 1, join), [
+      'new is not ready after 17000 ms: it waits',
+    ])
+  })
+
+  it('reports a new replica that drops and copies its keys without end', () => {
+    const copy = ({ cluster }, now) => {
+      cluster.state.tree.size = now % 3_000
+    }
+    assert.deepEqual(reportsIfReadyAfter(400_000, 1, copy), [
+      'new is not ready after 315000 ms: it waits',
+    ])
   })
 
   it('gives a new replica 15 s at the shipped pace', () => {
