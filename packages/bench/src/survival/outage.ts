@@ -40,7 +40,7 @@ requireUsage(
     (millicores === undefined || isWhole(millicores, 10)) &&
     isWhole(ms, 1, sessionTimeoutMs) &&
     isWhole(outages, 1),
-  'outage [--peers 3] [--millicores N] [--slower] [--ms 2000] [--outages 3]',
+  'outage [--peers 3] [--millicores N] [--slower] [--ms 2000] [--outages 3]: an outage lasts at most the session timeout',
 )
 
 const networks = await openNetworks()

@@ -13,8 +13,13 @@ const limited = new Set<ChildProcess>()
 // A cgroup cannot be removed while it has a process, so this runs before the children are killed.
 process.prependOnceListener('exit', () => {
   for (const child of limited) {
-    moveTo(root, child)
-    rmdirSync(groupOf(child))
+    try {
+      moveTo(root, child)
+      rmdirSync(groupOf(child))
+    } catch (error) {
+      // An exception here would leave the children running.
+      console.error(`Remove ${groupOf(child)} by hand: ${error}`)
+    }
   }
 })
 
@@ -27,7 +32,10 @@ export function limitProcessor(child: ChildProcess, millicores: number): void {
     rmdirSync(group)
   })
   const quotaUs = (periodUs * millicores) / 1_000
-  writeFileSync(join(group, isVersion2 ? 'cpu.max' : 'cpu.cfs_quota_us'), String(quotaUs))
+  const quota = join(group, isVersion2 ? 'cpu.max' : 'cpu.cfs_quota_us')
+  if (!existsSync(quota))
+    throw new Error(`${quota} is missing; enable the cpu controller for the children of ${root}`)
+  writeFileSync(quota, String(quotaUs))
   moveTo(group, child)
 }
 
