@@ -29,6 +29,14 @@ describe('scenarios', function () {
     assert.equal(runScenario(violating), 'L1: on purpose')
   })
 
+  it('fail if a checker reports during their last step', () => {
+    const late: Scenario = {
+      name: 'ends with a violation',
+      run: (begin) => begin().simulation.report('L1', 'on purpose'),
+    }
+    assert.equal(runScenario(late), 'L1: on purpose')
+  })
+
   it('are deterministic', () => {
     const digests = [1, 2].map(() => {
       let digest = ''

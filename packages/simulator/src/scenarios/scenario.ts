@@ -40,13 +40,14 @@ export function judgeScenario(
     scripts.push(script)
     return script
   }
+  let missed: Failure | undefined
   try {
     scenario.run(begin)
-    return undefined
   } catch (error) {
     if (!(error instanceof ScriptError)) throw error
-    const broken = scripts.findLast(({ simulation }) => simulation.broken)?.simulation.broken
-    if (broken === undefined) return { kind: 'missed', text: error.message }
-    return { kind: 'broken', text: `${broken.invariant}: ${broken.text}` }
+    missed = { kind: 'missed', text: error.message }
   }
+  // A checker may report during the last step, after which nothing throws.
+  const broken = scripts.findLast(({ simulation }) => simulation.broken)?.simulation.broken
+  return broken ? { kind: 'broken', text: `${broken.invariant}: ${broken.text}` } : missed
 }
