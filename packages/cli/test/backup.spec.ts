@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { tokenOf } from '@quorate/kernel'
+import { clockRevision, tokenOf } from '@quorate/kernel'
 import type { KeyValue } from '@quorate/peer'
 import { atOnce } from '@quorate/replicated-state'
 import { parseToken } from '../src/arguments.ts'
@@ -110,6 +110,43 @@ describe('A backup', () => {
       for (const given of [tokenOf(2, 7), tokenOf(5, 7)]) {
         assert.ok(firstLeaderToken(1, given) > given)
       }
+    })
+
+    it('exceeds an earlier restore into memory, after a million writes a second', () => {
+      const startOf = (epoch, atMs, revision) => {
+        const raised = countersFor({
+          header: {
+            ...header,
+            epoch,
+            revision: epoch === 1 ? clockRevision(nowMs - 60_000) : 2 ** 52,
+          },
+          target: { ...target, revision },
+          nowMs: atMs,
+          aboveToken: undefined,
+        })
+        return tokenOf(raised.epoch, Math.max(raised.revision, revision))
+      }
+      for (const epoch of [1, nowMs - 60_000]) {
+        for (let atMs = nowMs; atMs < nowMs + 1e9; atMs += 1e7) {
+          const earlier = startOf(epoch, atMs, clockRevision(atMs)) + 1_000_000n
+          assert.ok(startOf(epoch, atMs + 1_000, 0) > earlier)
+        }
+      }
+    })
+
+    it('keeps the epoch of a cluster in memory for an import near its own tokens', () => {
+      const revision = clockRevision(nowMs)
+      const own = { cluster: 'id', epoch: 1, revision, sequence: 3 }
+      const above = (token) =>
+        countersFor({ header, target: own, nowMs, aboveToken: BigInt(token), keepsEpoch: true })
+      assert.equal(above(revision - 1), undefined)
+      assert.deepEqual(above(revision + 9), { revision: revision + 10, sequence: 3 })
+    })
+
+    it('exceeds a restore by 0.10.0, which started at 64 revisions for each millisecond', () => {
+      const atMs = Date.UTC(2027, 0)
+      const { epoch, revision } = countersFor({ header, target, nowMs: atMs })
+      assert.ok(tokenOf(epoch, revision) > tokenOf(2, 64 * atMs))
     })
   })
 

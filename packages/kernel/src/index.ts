@@ -18,10 +18,13 @@
 export {
   asClockEpoch,
   clockEpoch,
+  clockRevision,
   epochAbove,
   isClockEpoch,
   maxCountedEpoch,
+  maxFirstRevision,
   nextEpoch,
+  revisionIn,
   tokenOf,
 } from './epoch.ts'
 export { assert, InvariantError, matchAcrossCopies, QuorateError, unreachable } from './errors.ts'

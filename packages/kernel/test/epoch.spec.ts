@@ -1,5 +1,13 @@
 import assert from 'node:assert/strict'
-import { asClockEpoch, clockEpoch, maxCountedEpoch, nextEpoch, tokenOf } from '../src/epoch.ts'
+import {
+  asClockEpoch,
+  clockEpoch,
+  clockRevision,
+  maxCountedEpoch,
+  nextEpoch,
+  revisionIn,
+  tokenOf,
+} from '../src/epoch.ts'
 
 describe('epochs and tokens', () => {
   const wallMs = Date.UTC(2030, 0)
@@ -14,10 +22,30 @@ describe('epochs and tokens', () => {
   })
 
   it('a clock epoch can follow the highest counted epoch', () => {
-    const next = clockEpoch(wallMs, asClockEpoch(maxCountedEpoch))
-    assert.ok(tokenOf(next, 7) > tokenOf(maxCountedEpoch, 7))
-    assert.ok(tokenOf(maxCountedEpoch, 2 ** 48 - 1) < 2n ** 63n)
+    const next = clockEpoch(wallMs, asClockEpoch(maxCountedEpoch(0)))
+    assert.ok(tokenOf(next, 7) > tokenOf(maxCountedEpoch(0), 7))
     assert.equal(asClockEpoch(wallMs), wallMs)
+  })
+
+  it('the highest counted epoch fits a signed BIGINT at any revision', () => {
+    assert.equal(maxCountedEpoch(0), 32_768)
+    for (const revision of [2 ** 47 - 1, 2 ** 48 - 1, clockRevision(wallMs), 2 ** 52])
+      assert.ok(tokenOf(maxCountedEpoch(revision), revision + 2 ** 47) < 2n ** 63n)
+  })
+
+  it('a revision from the clock does not put the tokens of a clock epoch ahead', () => {
+    assert.equal(tokenOf(wallMs, revisionIn(wallMs, clockRevision(wallMs))), tokenOf(wallMs, 0))
+    assert.equal(revisionIn(wallMs, 2 ** 48 + 1e12), 2 ** 48 + 1e12)
+    assert.equal(revisionIn(2, clockRevision(wallMs)), clockRevision(wallMs))
+  })
+
+  it('tokens rise through that jump, also for a key from before it', () => {
+    const revision = clockRevision(wallMs)
+    for (const counted of [1, 7_100, maxCountedEpoch(2 ** 52)]) {
+      const epoch = clockEpoch(wallMs, asClockEpoch(counted, revision))
+      assert.ok(tokenOf(epoch, revision + 1) > tokenOf(counted, revision))
+      assert.ok(tokenOf(epoch, revisionIn(epoch, revision + 2)) > tokenOf(epoch, revision + 1))
+    }
   })
 
   it('a recovery passes a billion lost revisions, even if its clock is behind', () => {

@@ -344,7 +344,8 @@ export class SimulatedPeer {
 
   #newRun(process: SimulatedProcess, hasBootstrap: boolean): ProcessRun {
     const { plan, world, list } = this.#simulation
-    const bootstrap = list === undefined ? { expect: this.setup.expect ?? plan.expect } : 'auto'
+    const expect = this.setup.expect ?? (list === undefined ? plan.expect : undefined)
+    const bootstrap = expect === undefined ? 'auto' : { expect }
     const { timing, isEarlier = false } = this.setup
     this.setup = { timing }
     let run: ProcessRun | undefined

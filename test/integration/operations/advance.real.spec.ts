@@ -84,7 +84,14 @@ onEachThread('peer.advance', function (worker) {
     const peer = await start({ bootstrap: { expect: 1 } })
     await assert.rejects(peer.advance({ epoch: 2 ** 32 - 1 }), {
       code: 'ERR_QUORATE_OPTION',
-      message: /at most 32768/,
+      message: /at most 327\d\d/,
+    })
+  })
+
+  it("refuses a revision that would lower the tokens of 'auto'", async () => {
+    const peer = await start({ bootstrap: 'auto' })
+    await assert.rejects(peer.advance({ revision: 2 ** 49 }), {
+      message: /at most 281474976710656/,
     })
   })
 })

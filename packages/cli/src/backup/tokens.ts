@@ -3,18 +3,22 @@
  *
  * The old cluster kept issuing tokens after the backup, so the next epoch is needed to be above
  * them all. That epoch may have been used too: by a recovery, or by an earlier restore of the same
- * file. The revision therefore starts at a number derived from the wall clock, which grows faster
- * than a cluster's revisions do.
+ * file. The tokens therefore also count a `clockRevision`.
  */
-import { clockEpoch, epochAbove, isClockEpoch, nextEpoch, tokenOf } from '@quorate/kernel'
+import {
+  clockEpoch,
+  clockRevision,
+  epochAbove,
+  isClockEpoch,
+  nextEpoch,
+  revisionIn,
+  tokenOf,
+} from '@quorate/kernel'
 import type { AdvanceOptions, Cursor } from '@quorate/peer'
 import type { Header } from './format.ts'
 
-/** Fits the 48 bits of a token's revision until the year 2108. */
-const revisionsPerMs = 64
-
-/** Leaves half of an epoch's revisions to count on. */
-const maxRaisedRevision = 2n ** 47n
+/** Half of the revisions that an epoch may add. The rest is left to count on. */
+const maxRise = 2n ** 47n
 
 export interface Takeover {
   readonly header: Pick<Header, 'clusterId' | 'epoch' | 'revision' | 'sequence'>
@@ -43,18 +47,16 @@ export function countersFor(takeover: Takeover): AdvanceOptions | undefined {
   // The cluster keeps its kind of epoch.
   if (isClockEpoch(target.epoch)) return { epoch: epochAbove(token, target.epoch), sequence }
   const revision = token - tokenOf(target.epoch, 0)
-  if (takeover.keepsEpoch === true && revision < maxRaisedRevision) {
+  if (takeover.keepsEpoch === true && revision - BigInt(target.revision) < maxRise) {
     const isReached = target.revision >= revision && target.sequence >= sequence
     return isReached ? undefined : { revision: Number(revision), sequence }
   }
   // The leader's token counts terms, which start again, so only a later epoch puts it above a token.
-  const ownEpoch = countedEpochOf(ofBackup) + (ofBackup > 0n && isClockEpoch(header.epoch) ? 1 : 0)
+  const first = ofBackup + (ofBackup > 0n && isClockEpoch(header.epoch) ? 2n ** 48n : 0n)
+  // The target's revision cannot fall. With a higher epoch, it would pass the start of a later restore.
+  const ownEpoch = Math.max(Number((first - BigInt(target.revision)) >> 48n) + 1, 1)
   const epoch = Math.max(ownEpoch, epochAbove(aboveToken, target.epoch))
-  return { epoch, revision: Number(ofBackup % 2n ** 48n), sequence }
-}
-
-function countedEpochOf(token: bigint): number {
-  return Number(token >> 48n) + 1
+  return { epoch, revision: Number(first - tokenOf(ownEpoch, 0)), sequence }
 }
 
 /** A token above all that the backup's cluster may have issued, unless the target knows them. */
@@ -63,8 +65,9 @@ function firstUnusedToken({ header, target, nowMs }: Takeover): bigint {
   // A cluster that has run on since the backup has issued all those tokens itself.
   if (target.cluster === clusterId && target.revision >= revision) return 0n
   if (!isClockEpoch(epoch)) {
-    return tokenOf(nextEpoch(epoch), Math.max(nowMs * revisionsPerMs, revision))
+    return tokenOf(nextEpoch(epoch), Math.max(clockRevision(nowMs), revision))
   }
   // Such a cluster recovers by itself, so it may have begun an epoch at any time until now.
-  return tokenOf(clockEpoch(nowMs, epoch), revision)
+  const latest = clockEpoch(nowMs, epoch)
+  return tokenOf(latest, revisionIn(latest, revision))
 }

@@ -3,15 +3,9 @@
  * fencing tokens exceed those of an earlier cluster that left no trace. The epoch stays 1, because a
  * clock epoch marks a cluster with `bootstrap: 'auto'`.
  */
+import { clockRevision } from '@quorate/kernel'
 import type { Member } from '@quorate/membership'
-import { maxCounters } from '@quorate/replicated-state'
 import { decodeTags } from '../wire/tags.ts'
-
-/** 1 January 2020. From then, the 48 bits of a token's revision last until 2089. */
-const originMs = 1_577_836_800_000
-
-/** Three times the writes of the fastest cluster that was measured. */
-const revisionsPerMs = 128
 
 /** `others`: the other initial voters, as far as membership knows them. */
 export function firstRevision(wallMs: number, others: readonly (Member | undefined)[]): number {
@@ -19,6 +13,5 @@ export function firstRevision(wallMs: number, others: readonly (Member | undefin
   const ignores = (other: Member | undefined) =>
     other === undefined || (decodeTags(other.tags).release ?? '0.10.').startsWith('0.10.')
   if (others.some(ignores)) return 0
-  const revision = Math.floor(wallMs - originMs) * revisionsPerMs
-  return Math.min(Math.max(revision, 0), maxCounters.revision)
+  return clockRevision(wallMs)
 }

@@ -7,12 +7,13 @@ describe('the first revision of a cluster in memory', () => {
   const of = (release) => memberWith('b', { release })
 
   it('rises faster than a cluster writes', () => {
-    assert.equal(firstRevision(wallMs + 1_000, [of('0.11.0')]) - firstRevision(wallMs, []), 128_000)
+    const rise = firstRevision(wallMs + 1_000, [of('0.11.0')]) - firstRevision(wallMs, [])
+    assert.equal(rise, 2_048_000)
   })
 
   it('fits a token, whatever the clock shows', () => {
-    assert.equal(firstRevision(0, []), 0)
-    assert.equal(firstRevision(10 * wallMs, []), 2 ** 48)
+    assert.equal(firstRevision(0, []), 2 ** 49)
+    assert.equal(firstRevision(10 * wallMs, []), 2 ** 52)
   })
 
   it('is 0 beside an initial voter that may ignore it', () => {

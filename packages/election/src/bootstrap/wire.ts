@@ -2,7 +2,7 @@
  * Encodes and decodes bootstrap messages and the stored record. Decoders never throw: they return
  * undefined for input that is malformed, out of range or too large. They skip unknown fields.
  */
-import { isAnyValue, MessageTable } from '@quorate/kernel'
+import { isAnyValue, MessageTable, maxFirstRevision } from '@quorate/kernel'
 import type { BootstrapMessage, BootstrapRecord, BootstrapState, Proposal } from './contract.ts'
 import { BootstrapFrame, BootstrapRecord as StoredRecord } from './generated/wire.js'
 
@@ -13,8 +13,6 @@ export const maxSettingsBytes = 16_384
 export const maxAbandoned = 128
 
 const maxIdLength = 128
-/** A fencing token has 48 bits for it. */
-const maxRevision = 2 ** 48
 const maxBytes = maxSettingsBytes + (maxVoters + maxAbandoned) * (4 * maxIdLength)
 
 const states: readonly BootstrapState[] = ['free', 'accepted', 'abandoned', 'installed', 'ratified']
@@ -66,7 +64,7 @@ export function decodeBootstrapRecord(bytes: Uint8Array): BootstrapRecord | unde
 function isProposal(proposal: Proposal | undefined): proposal is Proposal {
   if (proposal === undefined) return false
   const { id, voters, settings, revision = 0 } = proposal
-  if (!isProposalId(id) || !isSettings(settings) || revision > maxRevision) return false
+  if (!isProposalId(id) || !isSettings(settings) || revision > maxFirstRevision) return false
   if (voters.length === 0 || voters.length > maxVoters) return false
   return voters.every((voter, i) => voter.length <= maxIdLength && (voters[i - 1] ?? '') < voter)
 }

@@ -24,6 +24,9 @@ export interface AdvancePorts {
 /** The epoch above a lower token is within the limits of both kinds of epoch. */
 const tokenLimit = 2n ** 62n
 
+/** In a clock epoch, `tokenOf` takes a much higher revision for one from the clock. */
+const maxRevisionByClock = 2 ** 48
+
 export async function advance(ports: AdvancePorts, options: AdvanceOptions): Promise<void> {
   requireFields(undefined, options, ['aboveToken', 'epoch', 'revision', 'sequence', 'signal'])
   const { aboveToken, epoch = 1, revision = 0, sequence = 0, signal } = options
@@ -38,11 +41,15 @@ export async function advance(ports: AdvancePorts, options: AdvanceOptions): Pro
     requireRule('aboveToken', aboveToken, isToken, `a bigint from 0 to ${tokenLimit - 1n}`)
   }
   await ports.state.sync({ signal })
+  const isClock = isClockEpoch(ports.state.cursor.epoch)
   // A higher counted epoch overflows a BIGINT, and at 2^32 a recovery would make it a clock epoch,
   // whose tokens are far lower.
-  const fits = epoch <= maxCountedEpoch || isClockEpoch(ports.state.cursor.epoch)
-  const rule = `at most ${maxCountedEpoch}, unless the cluster was started by bootstrap: 'auto'`
+  const maxEpoch = maxCountedEpoch(Math.max(revision, ports.state.cursor.revision))
+  const fits = epoch <= maxEpoch || isClock
+  const rule = `at most ${maxEpoch}, unless the cluster was started by bootstrap: 'auto'`
   requireRule('epoch', epoch, fits, rule)
+  const revisionRule = `at most ${maxRevisionByClock} in a cluster of bootstrap: 'auto'`
+  requireRule('revision', revision, !isClock || revision <= maxRevisionByClock, revisionRule)
   if (aboveToken !== undefined) {
     counters.epoch = Math.max(epoch, epochAbove(aboveToken, ports.state.cursor.epoch))
   }

@@ -9,7 +9,7 @@
  * that the old majority had not committed. Entries that the old majority had and this log lacks are
  * lost.
  */
-import { nextEpoch, type PeerId, type Term } from '@quorate/kernel'
+import { nextEpoch, type PeerId, revisionIn, type Term } from '@quorate/kernel'
 import { type Configuration, epochOf } from './entry.ts'
 import type { Store } from './store.ts'
 
@@ -42,7 +42,8 @@ export function recover(store: Store, recovery: Recovery): boolean {
   const epoch = recovery.epoch ?? nextEpoch(epochOf(before))
   const configuration = { foundingId, epoch, voters: [id], seats: before.seats, settings }
   // The leader's fencing token includes the floor, so it must stay.
-  const floor = before.floor && { floor: before.floor }
-  store.append({ type: 'configuration', term, configuration: { ...configuration, ...floor } })
+  const { floor } = before
+  const kept = floor && { floor: { ...floor, revision: revisionIn(epoch, floor.revision) } }
+  store.append({ type: 'configuration', term, configuration: { ...configuration, ...kept } })
   return true
 }

@@ -30,7 +30,7 @@ export const futureFeatures: readonly Feature[] = [...features, futureFeature]
 export interface PeerSetup {
   /** The `timing` option. */
   readonly timing: Timing
-  /** `bootstrap.expect` in its next run. @default that of the plan */
+  /** `bootstrap.expect` in its next run. @default that of the plan, or `'auto'` with a list */
   readonly expect?: number
   /** Set if the peer lacks `futureFeature` until its first restart. */
   readonly isEarlier?: boolean | undefined

@@ -183,7 +183,7 @@ export class EpochFence {
     if (isInForce && !this.#isOvertaken(applied)) return true
     const above = state.appliedConfiguration?.index ?? 0
     if (state.leading?.mayReconfigure !== true || state.configuration !== applied) return false
-    const latest = Math.max(sightings.latest?.epoch ?? 0, asClockEpoch(epoch))
+    const latest = Math.max(sightings.latest?.epoch ?? 0, asClockEpoch(epoch, state.tree.revision))
     const { findings } = census.examine(knownAddresses(this.#replica, liveMembers(parts)), now)
     raise.epoch = clockEpoch(medianWallMs(listing.wallMs(now), findings, now), latest)
     const settings = changeSettings(applied.settings)

@@ -3,6 +3,7 @@
 import type { AutoFaultKind } from '../../../src/auto/plan.ts'
 import type { Plan } from '../../../src/faults/plan.ts'
 import { bestSurvivorLosesList } from '../../../src/scenarios/auto/better-logs.ts'
+import { countedClusterRecovers } from '../../../src/scenarios/auto/counted-start.ts'
 import {
   disksReturnBesideDropped,
   disksStartLongAfterListing,
@@ -235,6 +236,12 @@ export const autoMutations: readonly Mutation[] = [
     name: "an epoch starts from the founder's clock",
     edits: edit('median-clock', 'clocks[clocks.length >> 1] ?? ownMs', 'ownMs'),
     scenario: founderIsAhead,
+  },
+  {
+    invariant: 'A2',
+    name: 'a recovery adds a revision from the clock to an epoch from the clock',
+    edits: [{ file: 'kernel/src/epoch.ts', find: 'count - maxFirstRevision', replace: 'count' }],
+    scenario: countedClusterRecovers,
   },
   {
     invariant: 'A5',
