@@ -16,6 +16,7 @@ import {
   isDue,
   type LifelineInput,
   type Lifelines,
+  majority,
   never,
   type PeerId,
 } from '@quorate/kernel'
@@ -145,6 +146,15 @@ export class LifelineWatcher implements Component {
     return this.#parts.state.configuration?.voters.includes(this.#parts.id) === true
   }
 
+  /** Whether the lifelines of the remaining voters suffice for the failover. */
+  #hasMajorityWithout(peer: PeerId): boolean {
+    const { id, state, connections } = this.#parts
+    const { voters = [] } = state.configuration ?? {}
+    const remains = (voter: PeerId) =>
+      voter === id || (voter !== peer && connections.isDirect(voter))
+    return voters.filter(remains).length >= majority(voters.length)
+  }
+
   get #stallMs(): number {
     return Math.max(minStallMs, 4 * this.#parts.timing.heartbeatMs)
   }
@@ -225,6 +235,8 @@ export class LifelineWatcher implements Component {
     if (!isExpected || !this.#isInTime(pair, now) || line === pair.ended) return this.#drop(pair)
     if (pair.ended === undefined) {
       pair.ended = line
+      if (this.#hasMajorityWithout(pair.peer))
+        this.#parts.connections.links.postponeCheck(pair.peer, now)
       return void this.#expiries.set(pair, now + signatureMs)
     }
     if (now <= (pair.linkEndedAt ?? never) + linkMs) return this.#report(pair, now)

@@ -91,6 +91,26 @@ describe('Links', () => {
       assert.deepEqual(types(verified(true, 11)), ['crashed'])
     })
 
+    it('is looked for 30 ms after lifelines have begun to end', () => {
+      const { links, opened, closed } = makeLinks()
+      opened(0)
+      links.postponeCheck('b', 5)
+      assert.deepEqual(types(closed('remote', 10)), ['closed'])
+      assert.equal(links.deadline(), 35)
+      assert.deepEqual(types(links.tick(35)), ['verify'])
+    })
+
+    it('is looked for at once if a second link closes', () => {
+      const { links, opened, closed } = makeLinks()
+      opened(0)
+      links.on({ type: 'link-opened', peer: 'c', address }, 0)
+      for (const peer of ['b', 'c']) links.postponeCheck(peer, 5)
+      closed('remote', 10)
+      const effects = links.on({ type: 'link-closed', peer: 'c', by: 'remote' }, 11)
+      const checked = effects.filter(({ type }) => type === 'verify').map(({ peer }) => peer)
+      assert.deepEqual(checked, ['b', 'c'])
+    })
+
     it('delays the next dial, which happens on schedule if there is no evidence', () => {
       const { links, opened, closed, verified } = makeLinks()
       opened(0)

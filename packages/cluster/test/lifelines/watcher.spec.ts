@@ -6,6 +6,7 @@ import { memberWith, partsWith } from '../builder.ts'
 function voter() {
   const facts = { boot: 1, address: '10.0.0.2:1', voters: ['a'], ended: [], watched: new Set() }
   const verdicts = []
+  const [unlinked, postponed] = [[], []]
   let tokens = 0
   const push = ({ action }) =>
     facts.watched[action.type === 'watch' ? 'add' : 'delete'](action.token)
@@ -15,8 +16,8 @@ function voter() {
       membership: { get: () => facts },
       context: { push },
       connections: {
-        isDirect: () => true,
-        links: { latestBootOf: () => facts.boot },
+        isDirect: (peer) => !unlinked.includes(peer),
+        links: { latestBootOf: () => facts.boot, postponeCheck: (peer) => postponed.push(peer) },
         sendAdmin: (_, { lifelineVerdict }) => verdicts.push(lifelineVerdict),
         sendAdminDirectly() {},
       },
@@ -42,7 +43,7 @@ function voter() {
     line('drained', 'closed')
     line('unread', 'reset', apartMs)
   }
-  return { watcher, facts, verdicts, tell, line, link, open, sign }
+  return { watcher, facts, verdicts, unlinked, postponed, tell, line, link, open, sign }
 }
 
 describe("a voter's watch of lifelines", () => {
@@ -60,6 +61,17 @@ describe("a voter's watch of lifelines", () => {
           assert.equal(facts.watched.size, 0)
         }
       }
+    }
+  })
+
+  it('postpones the check of the port only if a majority of the voters remains', () => {
+    for (const isThirdLinked of [true, false]) {
+      const { facts, unlinked, postponed, open, line } = voter()
+      facts.voters = ['a', 'b', 'c']
+      if (!isThirdLinked) unlinked.push('c')
+      open()
+      line('drained', 'closed')
+      assert.deepEqual(postponed, isThirdLinked ? ['b'] : [])
     }
   })
 
