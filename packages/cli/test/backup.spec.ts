@@ -134,6 +134,12 @@ describe('A backup', () => {
       }
     })
 
+    it('raises nothing further when it is repeated with a clock that is behind', () => {
+      const first = countersFor({ header, target, nowMs })
+      const again = countersFor({ header, target: { ...target, ...first }, nowMs: nowMs - 1 })
+      assert.ok(again.epoch <= first.epoch && again.revision <= first.revision)
+    })
+
     it('keeps the epoch of a cluster in memory for an import near its own tokens', () => {
       const revision = clockRevision(nowMs)
       const own = { cluster: 'id', epoch: 1, revision, sequence: 3 }

@@ -88,6 +88,12 @@ onEachThread('peer.advance', function (worker) {
     })
   })
 
+  it('refuses a revision whose tokens would not fit a BIGINT in the current epoch', async () => {
+    const peer = await start({ bootstrap: { expect: 1 } })
+    await peer.advance({ epoch: 32_750 })
+    await assert.rejects(peer.advance({ revision: 2 ** 52 }), { message: /at most 32736/ })
+  })
+
   it("refuses a revision that would lower the tokens of 'auto'", async () => {
     const peer = await start({ bootstrap: 'auto' })
     await assert.rejects(peer.advance({ revision: 2 ** 49 }), {

@@ -54,9 +54,9 @@ export function countersFor(takeover: Takeover): AdvanceOptions | undefined {
   // The leader's token counts terms, which start again, so only a later epoch puts it above a token.
   const first = ofBackup + (ofBackup > 0n && isClockEpoch(header.epoch) ? 2n ** 48n : 0n)
   // The target's revision cannot fall. With a higher epoch, it would pass the start of a later restore.
-  const ownEpoch = Math.max(Number((first - BigInt(target.revision)) >> 48n) + 1, 1)
+  const ownEpoch = Math.max(Number((first - BigInt(target.revision)) >> 48n) + 1, target.epoch)
   const epoch = Math.max(ownEpoch, epochAbove(aboveToken, target.epoch))
-  return { epoch, revision: Number(first - tokenOf(ownEpoch, 0)), sequence }
+  return { epoch, revision: Math.max(Number(first - tokenOf(ownEpoch, 0)), 0), sequence }
 }
 
 /** A token above all that the backup's cluster may have issued, unless the target knows them. */

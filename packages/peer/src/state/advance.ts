@@ -45,9 +45,9 @@ export async function advance(ports: AdvancePorts, options: AdvanceOptions): Pro
   // A higher counted epoch overflows a BIGINT, and at 2^32 a recovery would make it a clock epoch,
   // whose tokens are far lower.
   const maxEpoch = maxCountedEpoch(Math.max(revision, ports.state.cursor.revision))
-  const fits = epoch <= maxEpoch || isClock
+  const later = Math.max(epoch, ports.state.cursor.epoch)
   const rule = `at most ${maxEpoch}, unless the cluster was started by bootstrap: 'auto'`
-  requireRule('epoch', epoch, fits, rule)
+  requireRule('epoch', later, isClock || later <= maxEpoch, rule)
   const revisionRule = `at most ${maxRevisionByClock} in a cluster of bootstrap: 'auto'`
   requireRule('revision', revision, !isClock || revision <= maxRevisionByClock, revisionRule)
   if (aboveToken !== undefined) {
