@@ -96,7 +96,8 @@ function runScript(
       script = new Script({ ...setting, seed, without: [...without, ...(setting?.without ?? [])] })
       return script
     })
-    return undefined
+    const broken = script?.simulation.broken
+    return broken && { by: broken.invariant, text: broken.text }
   } catch (error) {
     if (!(error instanceof ScriptError)) throw error
     return { by: script?.simulation.broken?.invariant ?? 'script', text: error.message }
