@@ -157,9 +157,12 @@ export const onlyVotingReplicas: Scenario = {
   name: 'a peer that may not vote in an automatic cluster never counts as a replica',
   run: (begin) => {
     const { script, peers, history } = grown(withAuto(begin, 3), 3)
-    script.start({ hasBootstrap: false })
+    script.simulation.discovery.isSilent = false
+    const guest = script.simulation.addPeer('guest', false)
+    guest.start()
     history.depart(peers[1], 'kill')
     history.run(35_000)
+    script.check(isReady(guest), 'the peer has joined')
     script.check(!history.checker.mayGo(peers[2]), 'no second voter may go')
   },
 }
