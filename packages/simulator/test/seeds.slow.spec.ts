@@ -6,7 +6,7 @@ import { runSeeds } from '../src/program/many-seeds.ts'
 import type { Outcome } from '../src/run-seed.ts'
 
 const first = 1
-const seeds = 48
+const seeds = 72
 
 /** Events that these seeds must reach in addition to `requiredMarks`. */
 const alsoSeen = [
