@@ -30,7 +30,7 @@ export function parseSwitch(text: string): boolean {
 }
 
 export function parseInteger(text: string): number {
-  if (/^-?\d{1,15}$/.test(text.trim())) return Number(text)
+  if (/^-?\d+$/.test(text.trim()) && Number.isSafeInteger(Number(text))) return Number(text)
   throw new UnreadableText('a whole number')
 }
 
