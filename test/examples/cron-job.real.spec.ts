@@ -13,12 +13,21 @@ describe('examples/cron-job', function () {
     const env = { CLUSTER: uniqueCluster('cron') }
     const replicas = [1, 2].map(() => start({ program: 'examples/cron-job/src/main.ts', env }))
     for (const replica of replicas) await replica.prints('is ready')
-    const first = await until('two reports', () => replicas.find((r) => reportsOf(r).length >= 2))
+    // The schedule may move to the replica that arrives second.
+    const before = replicas.map((replica) => reportsOf(replica).length)
+    const first = await until('three more reports', () =>
+      replicas.find((replica, i) => reportsOf(replica).length >= before[i] + 3),
+    )
     const other = replicas.find((replica) => replica !== first)
     assert.ok(other)
-    assert.deepEqual(reportsOf(other), [])
+    const earlier = reportsOf(other)
+    const since = reportsOf(first).at(-2)
+    assert.deepEqual(
+      earlier.filter((report) => report >= since),
+      [],
+    )
     first.signal('SIGKILL')
-    await other.prints('report for')
+    await until('the other reports', () => reportsOf(other).length > earlier.length)
     // The kill may have cut the last run off before it was recorded, and then it is repeated.
     const reports = [...reportsOf(first).slice(0, -1), ...reportsOf(other)]
     assert.deepEqual([...new Set(reports)], reports)
