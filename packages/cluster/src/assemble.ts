@@ -27,6 +27,7 @@ import { Census } from './census/census.ts'
 import { Polls } from './census/polls.ts'
 import type { BootsOptions } from './connections/boots.ts'
 import { Connections } from './connections/connections.ts'
+import { invitations } from './connections/invitations.ts'
 import { keepAliveCarrier } from './connections/keep-alive-carrier.ts'
 import { LeaderFirst } from './connections/leader-first.ts'
 import { ProbeSavings } from './connections/probe-savings.ts'
@@ -102,6 +103,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const machines = createMachines(ports, { ...options, timing }, own, limits, {
     mayReplaceSession: (former: SessionId): boolean => lan?.mayReplaceSession(former) ?? true,
     sendsCopies: (to: PeerId): boolean => parts.connections.sendsCopies(to, parts.silence.now),
+    mayBootstrap: (): boolean => localStatus.mayBootstrap,
   })
   const { state, bootstrap } = machines
   if (former !== undefined) state.continueFrom(former.state)
@@ -178,6 +180,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     refusals,
     divergence(parts, isDurable, lan?.diverged.onContradiction ?? stopForLeader(parts)),
     ...beforeDials(parts, lifelines, isDurable || options.bootstrap !== undefined),
+    invitations(parts),
     parts.connections,
     keepAliveCarrier(parts),
     // A gateway can close a link while its sender is still running.

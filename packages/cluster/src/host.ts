@@ -6,6 +6,7 @@
  * considers them valid until its next step.
  */
 import {
+  type Address,
   assert,
   type Baseline,
   Driver,
@@ -148,7 +149,11 @@ export class Host {
   /** Opens the ports and starts taking part in the cluster. */
   start(): void {
     this.#ports.storage.watch?.((lack) => this.#onDiskSpace(lack))
-    this.#ports.open((input) => this.#driver.dispatch(input))
+    const isKnown = (address: Address): boolean => this.cluster.membership.knows(address)
+    // Discovery proposes each listed address again and again, and a step costs far more than this check.
+    this.#ports.open((input) => {
+      if (input.type !== 'discovered' || !isKnown(input.address)) this.#driver.dispatch(input)
+    }, isKnown)
     this.#driver.dispatch({ type: 'start' })
   }
 

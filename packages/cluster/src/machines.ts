@@ -30,6 +30,7 @@ export function createMachines(
   grantLimits: GrantLimits,
   rules: Required<Pick<ReplicatedStateOptions, 'mayReplaceSession'>> & {
     readonly sendsCopies: (to: PeerId) => boolean
+    readonly mayBootstrap: () => boolean
   },
 ): Machines {
   const { id, random, stored, boot, address, storage } = ports
@@ -37,7 +38,9 @@ export function createMachines(
   const now = ports.clock.now()
   const restored = stored?.values.get('founding')
   const { roundMs } = timing
-  const membership = new Membership({ cluster, id, address, name, metadata, timing, random, now })
+  // The guards of `expect` take a live member for one that has answered.
+  const member = { cluster, id, address, name, metadata, verifiesAll: rules.mayBootstrap }
+  const membership = new Membership({ ...member, timing, random, now })
   const election = new Election({
     id,
     timing,

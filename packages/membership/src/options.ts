@@ -26,6 +26,11 @@ export interface MembershipOptions {
   readonly timing: Pick<Timing, 'probeIntervalMs' | 'probeTimeoutMs'>
   readonly random: Random
   readonly now: Instant
+  /**
+   * Whether each member must have answered this peer itself, even while many are joining.
+   * @internal
+   */
+  readonly verifiesAll?: () => boolean
 }
 
 /** Derived tuning values. "Interval" below means the cluster's probe interval. */
@@ -75,6 +80,8 @@ export interface Pace {
    */
   readonly gossipIntervalMs: number
   readonly gossipFanout: number
+  /** A wave runs while more than eight members have joined or changed within this time: 15 intervals. */
+  readonly waveMs: number
   /** How often to compare views with a random member: 25 intervals, 5 s on a LAN. */
   readonly syncIntervalMs: number
   /** How often to probe a dead member, so that healed partitions merge: 5 intervals. */
@@ -145,6 +152,7 @@ export function resolvePace(options: MembershipOptions): Pace {
     transmitMultiplier: 3,
     gossipIntervalMs: probeIntervalMs / 5,
     gossipFanout: 3,
+    waveMs: 15 * probeIntervalMs,
     syncIntervalMs: 25 * probeIntervalMs,
     deadProbeIntervalMs: 5 * probeIntervalMs,
     tombstoneMs: 300 * probeIntervalMs,

@@ -79,6 +79,7 @@ export class SocketPorts implements RuntimePorts {
   readonly pods: PodList | undefined
   readonly probes: Probes
   list: ListPort | undefined
+  isKnown = (_address: string): boolean => false
   readonly #setup: SocketPortsOptions
   #sockets: Sockets
   #discovery: Discovery
@@ -142,8 +143,9 @@ export class SocketPorts implements RuntimePorts {
     return this.#setup.disk?.stored
   }
 
-  open(handle: (input: NetworkInput) => void): void {
+  open(handle: (input: NetworkInput) => void, isKnown = this.isKnown): void {
     if (this.#closing !== undefined || this.#handler !== undefined) return
+    this.isKnown = isKnown
     this.#handler = handle
     const { disk, options, warn } = this.#setup
     if (disk !== undefined) disk.stored = undefined

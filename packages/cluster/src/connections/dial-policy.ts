@@ -29,7 +29,12 @@ export function ofDemand({ silence, load }: DialParts, reason: DialReason): Urge
 }
 
 /** The urgency of a link that this peer keeps. */
-export function ofWanted(parts: DialParts, peer: PeerId, hasEnded: boolean): Urgency {
+export function ofWanted(
+  parts: DialParts,
+  peer: PeerId,
+  hasEnded: boolean,
+  isUntried: boolean,
+): Urgency {
   const { id, election, membership, state, load } = parts
   const { leader } = election
   const voters = state.configuration?.voters ?? []
@@ -37,5 +42,7 @@ export function ofWanted(parts: DialParts, peer: PeerId, hasEnded: boolean): Urg
   if (!load.isLarge || peer === leader || (isVoter && voters.includes(peer))) return 'urgent'
   // A dial to a host that is gone costs no handshake, but would hold up the others.
   if (membership.get(peer)?.status === 'dead' || hasEnded) return 'urgent'
-  return leader === id || (leader === undefined && !isVoter) ? 'needed' : 'spare'
+  // After a failover, the new leader invites the learners that have no link to it yet.
+  const isInvited = isUntried && state.session !== undefined
+  return leader === id || (leader === undefined && !isVoter && !isInvited) ? 'needed' : 'spare'
 }

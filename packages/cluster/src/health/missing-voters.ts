@@ -23,6 +23,6 @@ export function isAbsentOrFull(
   const member = membership.get(peer)
   if (member !== undefined && decodeTags(member.tags).isFull) return true
   if (peer === id) return false
-  const isReached = connections.isOpen(peer) || connections.leaderFirst?.isPending(peer) === true
+  const isReached = connections.isOpen(peer) || connections.isPostponed(peer)
   return !(member?.status === 'alive' && isReached)
 }

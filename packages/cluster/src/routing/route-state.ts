@@ -34,7 +34,6 @@ export function routeState(
     case 'confirm':
     case 'position':
     case 'quiesced':
-    case 'learners':
       return context.to('election', effect)
     case 'applied':
     case 'installed':
@@ -52,7 +51,8 @@ export function routeState(
       return context.push(effect)
     case 'readable':
       return effect.id < copyReadsBelow ? undefined : context.push(effect)
-    // `StallWatch` and `Connections` act on these.
+    // `StallWatch`, `Connections` and `invitations` act on these.
+    case 'learners':
     case 'log-lost':
     case 'overdue':
       return

@@ -35,6 +35,11 @@ export interface Adoption {
 export class LocalStatus {
   /** Peers that follow the log without a vote, as far as this voter knows. */
   learners: readonly PeerId[] = []
+  /**
+   * The learners that have not registered with this new leader yet.
+   * @internal
+   */
+  invited: readonly PeerId[] = []
   /** Whether this peer is leaving permanently. */
   isRetiring = false
   /** Whether this peer is finishing its jobs before it stops. */
@@ -248,6 +253,6 @@ export class LocalStatus {
   }
 
   wantedLinks(members: readonly Member[]): ReadonlySet<PeerId> {
-    return wantedLinks(this.#self, members, this.learners)
+    return wantedLinks(this.#self, members, [...this.learners, ...this.invited])
   }
 }

@@ -51,7 +51,7 @@ export interface Ports extends RejoinPorts {
   /** Replaces the secrets; throws if they are invalid. Undefined if nothing is encrypted. */
   readonly rotateSecret?: (secrets: Secrets) => void
   /** Starts delivering network inputs to `handle`, and starts discovery. */
-  open: (handle: (input: NetworkInput) => void) => void
+  open: (handle: (input: NetworkInput) => void, isKnown?: (address: Address) => boolean) => void
   /** Announces the shutdown to discovery, closes every socket and stops delivering inputs. */
   close: () => Promise<void>
 }

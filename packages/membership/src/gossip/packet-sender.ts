@@ -6,7 +6,14 @@ import { type Address, type PeerId, type Random, shuffled } from '@quorate/kerne
 import type { Update } from '../view/member.ts'
 import type { View } from '../view/view.ts'
 import type { Message } from '../wire/wire.ts'
-import { cutForDatagrams, cutForStream, fitsDatagram, pack, packView } from './packing.ts'
+import {
+  cutForDatagrams,
+  cutForStream,
+  fitsDatagram,
+  type Header,
+  pack,
+  packView,
+} from './packing.ts'
 
 export interface Recipient {
   /** Undefined if only the address is known. */
@@ -24,6 +31,8 @@ export interface PacketSenderOptions {
   readonly transmitMultiplier: number
   /** Whether a link to that member is open. */
   readonly hasLink: (id: PeerId) => boolean
+  /** This peer's hub; undefined unless it is in a wave. */
+  readonly hub: () => PeerId | undefined
   readonly emit: (to: Recipient, bytes: Uint8Array) => void
 }
 
@@ -65,8 +74,7 @@ export class PacketSender {
     const { self, table } = view
     const others: Update[] = []
     for (const { update } of table.entries()) if (update !== self) others.push(update)
-    const header = (n: number) =>
-      this.#header({ type: 'sync', sequence, wantsYours: wantsYours && n === 0 })
+    const header = this.#syncHeader(sequence, wantsYours)
     // Shuffle, so that a view that does not fit omits a different part each time.
     const updates = [self, ...shuffled(random, others)]
     const isByStream =
@@ -76,7 +84,20 @@ export class PacketSender {
     for (const bytes of packView(header, updates, cut)) emit({ ...to, isByStream }, bytes)
   }
 
-  #header(message: Message) {
+  /** Sends the same records to each recipient. */
+  batch(recipients: readonly Recipient[], updates: readonly Update[]): void {
+    if (recipients.length === 0 || updates.length === 0) return
+    const packets = packView(this.#syncHeader(0, false), updates, cutForDatagrams)
+    for (const to of recipients) for (const bytes of packets) this.#options.emit(to, bytes)
+  }
+
+  #syncHeader(sequence: number, wantsYours: boolean): (n: number) => Header {
+    const hub = this.#options.hub()
+    const sync = { type: 'sync', sequence, ...(hub && { hub }) } as const
+    return (n) => this.#header({ ...sync, wantsYours: wantsYours && n === 0 })
+  }
+
+  #header(message: Message): Header {
     const { cluster, view } = this.#options
     return { cluster, from: view.self.member.id, message }
   }

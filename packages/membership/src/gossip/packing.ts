@@ -13,7 +13,7 @@ import type { Update } from '../view/member.ts'
 import { encode, headerBytes, type Packet, updateBytes } from '../wire/wire.ts'
 import type { BroadcastQueue } from './broadcast-queue.ts'
 
-type Header = Omit<Packet, 'updates'>
+export type Header = Omit<Packet, 'updates'>
 
 /** The most packets in one sync. A later sync sends what was omitted. */
 const maxSyncPackets = 64

@@ -66,11 +66,21 @@ export class JoinManager {
 
   /** Adds an address proposed by discovery. */
   discover(address: Address, now: Instant): void {
-    if (this.#hasView && this.#isLiveAt(address)) return
+    if (this.knows(address)) return
     const { view, pace } = this.#options
     // A peer that knows other members will probably learn of the new one through gossip first.
     const waitMs = view.table.liveOthers === 0 ? 0 : pace.joinRetryMs
     this.#seeds.discover(address, this.#drawSequence(), now + waitMs)
+  }
+
+  /** Whether a join to this address would find nothing new. */
+  knows(address: Address): boolean {
+    return this.#hasView && this.#isLiveAt(address)
+  }
+
+  /** Whether a report of this peer is being verified. */
+  awaits(id: PeerId): boolean {
+    return this.#unverified.has(id)
   }
 
   /** Keeps the address of an expired tombstone if the member died: it may only be partitioned. */

@@ -59,6 +59,10 @@ export class UnverifiedPeers {
     return this.#peers.size
   }
 
+  has(id: PeerId): boolean {
+    return this.#peers.has(id)
+  }
+
   /** Records a peer that was seen or reported at an address. */
   add({ id, address, sequence, member, isOwnWord }: UnverifiedPeer, now: Instant): void {
     const known = this.#peers.get(id)

@@ -64,6 +64,8 @@ export interface ViewOptions {
   readonly emit: (event: ViewEvent) => void
   /** Lengthens a new suspicion, because its refutation spreads slowly under overload. */
   readonly loadFactor: (now: Instant) => number
+  /** Offers a join or a changed record to the `Hub`. Returns false if it is to be gossiped. */
+  readonly batch: (id: PeerId, isNew: boolean, knownTo: PeerId | undefined) => boolean
 }
 
 /** The sender of an update. */
@@ -71,6 +73,10 @@ export interface Source {
   readonly id: PeerId
   /** Whether the message is known to be fresh: it came over a link or answers a join. */
   readonly isPresent: boolean
+  /** The sender's hub, if both are in a wave and the message is a view or a batch. */
+  readonly hub?: PeerId | undefined
+  /** Whether the members that it reports as alive need not be verified. */
+  readonly isTrusted?: boolean
 }
 
 /** One peer's report that a member does not answer. */
@@ -92,16 +98,18 @@ export class View {
   readonly #pace: Pace
   readonly #emit: (event: ViewEvent) => void
   readonly #loadFactor: ViewOptions['loadFactor']
+  readonly #batch: ViewOptions['batch']
   #self: Update
   /** The first incarnation at the current address, if this process has had another; otherwise 0. */
   #movedIn = 0
 
-  constructor({ self, pace, random, now, emit, loadFactor }: ViewOptions) {
+  constructor({ self, pace, random, now, emit, loadFactor, batch }: ViewOptions) {
     this.table = new MemberTable(self.id, random)
     this.gossip = new BroadcastQueue(pace.crashWitnesses)
     this.#pace = pace
     this.#emit = emit
     this.#loadFactor = loadFactor
+    this.#batch = batch
     this.#self = plainUpdate(self)
     this.#setSelf(self, now)
   }
@@ -119,7 +127,8 @@ export class View {
   restate(change: Partial<Pick<Member, 'address' | 'tags' | 'metadata'>>, now: Instant): void {
     const { member } = this.#self
     if (change.address !== undefined) this.#movedIn = member.incarnation + 1
-    this.#setSelf({ ...member, ...change, incarnation: member.incarnation + 1 }, now)
+    const isBatched = change.address === undefined && this.#batch(member.id, false, undefined)
+    this.#setSelf({ ...member, ...change, incarnation: member.incarnation + 1 }, now, isBatched)
     this.#emit({ type: 'member', change: 'update', member: this.#self.member })
   }
 
@@ -165,9 +174,12 @@ export class View {
       return
     }
     switch (member.status) {
-      case 'alive':
-        this.#becomeAlive(member, now)
+      case 'alive': {
+        const isPlain = known.member.status === 'alive' && known.member.address === member.address
+        const mayBatch = isPlain && source.hub !== undefined
+        this.#becomeAlive(member, now, mayBatch && this.#batch(member.id, false, source.hub))
         break
+      }
       case 'suspect':
         this.suspectMember(member, report, now)
         break
@@ -182,11 +194,11 @@ export class View {
     }
   }
 
-  /** Adds an unknown peer that has answered, directly or through a relay. */
-  admit(member: Member, now: Instant): void {
+  /** Adds an unknown peer that has answered, directly or through a relay. `knownTo`: a hub that has its record. */
+  admit(member: Member, now: Instant, knownTo?: PeerId): void {
     if (this.table.get(member.id) !== undefined) return
-    if (this.table.size < maxMembers) this.#becomeAlive(member, now)
-    else this.#mark('members-full')
+    if (this.table.size >= maxMembers) this.#mark('members-full')
+    else this.#becomeAlive(member, now, this.#batch(member.id, true, knownTo))
   }
 
   /**
@@ -248,11 +260,12 @@ export class View {
     return this.table.reap(this.#pace.tombstoneMs, now)
   }
 
-  /** Admits a peer that reports itself in a fresh message. Any other peer is verified first. */
-  #learnOfUnknownPeer(member: Member, { id, isPresent }: Source, now: Instant): void {
+  /** Admits a peer that reports itself in a fresh message, or comes with a wave. Any other is verified first. */
+  #learnOfUnknownPeer(member: Member, source: Source, now: Instant): void {
     if (!isLive(member)) return
-    const isOwnWord = member.id === id
-    if (isOwnWord && isPresent && member.status === 'alive') this.admit(member, now)
+    const isOwnWord = member.id === source.id
+    const isCertain = source.isTrusted === true || (isOwnWord && source.isPresent)
+    if (isCertain && member.status === 'alive') this.admit(member, now, source.hub)
     else this.#emit({ type: 'stranger', member, isOwnWord })
   }
 
@@ -299,9 +312,9 @@ export class View {
     return Math.min(this.#pace.crashWitnesses, this.table.liveOthers)
   }
 
-  #becomeAlive(member: Member, now: Instant): void {
+  #becomeAlive(member: Member, now: Instant, isBatched: boolean): void {
     const before = this.table.get(member.id)?.member.status
-    this.#enter(plainUpdate({ ...member, status: 'alive' }), undefined, now)
+    this.#enter(plainUpdate({ ...member, status: 'alive' }), undefined, now, isBatched)
     this.#emit({ type: 'entered', member })
     if (before === 'suspect') this.#mark('suspicion-refuted')
     if (before !== 'dead') return
@@ -322,11 +335,11 @@ export class View {
   }
 
   /** Replaces a member's record, notifies the host and gossips the update. */
-  #enter(update: Update, suspicion: Suspicion | undefined, now: Instant): void {
+  #enter(update: Update, suspicion: Suspicion | undefined, now: Instant, isBatched = false): void {
     const { member } = update
     const before = this.table.get(member.id)?.member
     this.table.put({ member, update, suspicion }, now)
-    this.gossip.add(update)
+    if (!isBatched) this.gossip.add(update)
     const change = changeOf(before, member)
     if (change !== undefined) this.#emit({ type: 'member', change, member })
     if (before !== undefined && isUpdated(before, member)) {
@@ -334,10 +347,10 @@ export class View {
     }
   }
 
-  #setSelf(member: Member, now: Instant): void {
+  #setSelf(member: Member, now: Instant, isBatched = false): void {
     this.#self = plainUpdate(member)
     this.table.put({ member, update: this.#self, suspicion: undefined }, now)
-    this.gossip.add(this.#self)
+    if (!isBatched) this.gossip.add(this.#self)
   }
 
   #noteAddress(member: Member, known: { incarnation: number; address: Address }): void {

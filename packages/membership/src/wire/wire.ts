@@ -61,7 +61,13 @@ export type Message =
     }
   | { readonly type: 'join'; readonly sequence: number }
   | { readonly type: 'compare'; readonly digest: number }
-  | { readonly type: 'sync'; readonly sequence: number; readonly wantsYours: boolean }
+  | {
+      readonly type: 'sync'
+      readonly sequence: number
+      readonly wantsYours: boolean
+      /** The sender's hub, if the sender is in a wave. */
+      readonly hub?: PeerId
+    }
   | { readonly type: 'gossip' }
   /** Sent to another process with the sender's id. */
   | {
@@ -103,7 +109,7 @@ const messages = new MessageTable<Message>({
   'ping-request': { sequence: isCount, target: isId, address: isAddress },
   join: { sequence: isCount },
   compare: { digest: isCount },
-  sync: { sequence: isCount, wantsYours: isAnyValue },
+  sync: { sequence: isCount, wantsYours: isAnyValue, hub: optionalField(isId, '') },
   claim: { runId: isCount, ageMs: isCount, echo: isCount },
   gossip: {},
 })
@@ -171,6 +177,7 @@ export function headerBytes(packet: Omit<Packet, 'updates'>): number {
   const { cluster, from, message } = packet
   let length = 32 + byteLength(cluster) + byteLength(from)
   if ('target' in message) length += byteLength(message.target)
+  if ('hub' in message) length += byteLength(message.hub)
   if ('address' in message) length += byteLength(message.address)
   return length
 }

@@ -78,6 +78,7 @@ export declare namespace Compare {
 export interface Sync {
     sequence: number;
     wantsYours: boolean;
+    hub: string;
 }
 export declare namespace Sync {
     const codec: () => Codec<Sync, Partial<Sync>>;

@@ -540,13 +540,18 @@ export var Sync;
                     w.uint32(16);
                     w.bool(obj.wantsYours);
                 }
+                if ((obj.hub != null && obj.hub !== '')) {
+                    w.uint32(26);
+                    w.string(obj.hub);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
             }, (reader, length, opts = {}) => {
                 const obj = {
                     sequence: 0,
-                    wantsYours: false
+                    wantsYours: false,
+                    hub: ''
                 };
                 const end = length == null ? reader.len : reader.pos + length;
                 while (reader.pos < end) {
@@ -558,6 +563,10 @@ export var Sync;
                         }
                         case 2: {
                             obj.wantsYours = reader.bool();
+                            break;
+                        }
+                        case 3: {
+                            obj.hub = reader.string();
                             break;
                         }
                         default: {
