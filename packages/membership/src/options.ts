@@ -80,7 +80,7 @@ export interface Pace {
    */
   readonly gossipIntervalMs: number
   readonly gossipFanout: number
-  /** A wave runs while more than eight members have joined or changed within this time: 15 intervals. */
+  /** How long a wave lasts after its latest join or change: 15 intervals. */
   readonly waveMs: number
   /** How often to compare views with a random member: 25 intervals, 5 s on a LAN. */
   readonly syncIntervalMs: number

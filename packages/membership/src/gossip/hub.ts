@@ -3,8 +3,8 @@
  * is the live member with the highest id, and the hub sends them to all. A member thus reads a record
  * about once, instead of once for each of its senders.
  *
- * Nothing depends on the hub. Suspicions, deaths and new addresses travel by gossip, and so does any
- * record that has arrived that way. The comparison of views repairs what a silent hub has kept back.
+ * Nothing depends on the hub. Suspicions, deaths and new addresses still travel by gossip, and the
+ * comparison of views repairs what a silent hub has kept back.
  */
 import { type Instant, type PeerId, retryFactorOf } from '@quorate/kernel'
 import type { Pace } from '../options.ts'

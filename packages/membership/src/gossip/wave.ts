@@ -1,31 +1,53 @@
 /**
- * Tells whether many members are joining or changing at once, as when a rack starts. Such members
- * answer late, and gossip of every record would make them later.
+ * Tells whether many members are starting together, as after a power cut. Such members answer late, and
+ * gossip of every record would make them later.
+ *
+ * Only joins begin a wave, so members that keep changing their metadata cause none. The joiners change
+ * their records as they find their place, and for a limited time each change resumes the wave.
  */
-import { type Instant, isLargeGroup, type PeerId } from '@quorate/kernel'
+import { type Address, type Instant, isLargeGroup, never, retryFactorOf } from '@quorate/kernel'
 import type { Pace } from '../options.ts'
+
+/** For how many times `waveMs` after the joins a change resumes the wave, in a group of nine. */
+const resumableWaves = 3
 
 export class Wave {
   readonly #pace: Pick<Pace, 'waveMs'>
-  /** When the latest few members joined or changed, the earliest first. */
-  readonly #changedAt = new Map<PeerId, Instant>()
-  #until: Instant = Number.NEGATIVE_INFINITY
+  /** When the latest few addresses appeared, the earliest first. */
+  readonly #seenAt = new Map<Address, Instant>()
+  #joinedAt: Instant = never
+  #until: Instant = never
 
   constructor(pace: Pick<Pace, 'waveMs'>) {
     this.#pace = pace
   }
 
-  /** Whether the members that have changed within `waveMs` are a large group by themselves. */
   isRunning(now: Instant): boolean {
     return now < this.#until
   }
 
-  onChange(id: PeerId, now: Instant): void {
-    this.#changedAt.delete(id)
-    this.#changedAt.set(id, now)
-    if (!isLargeGroup(this.#changedAt.size)) return
-    const [[earliest, at]] = this.#changedAt as unknown as [[PeerId, Instant]]
-    this.#changedAt.delete(earliest)
-    this.#until = at + this.#pace.waveMs
+  /** A wave begins when the addresses that have appeared within `waveMs` are a large group by themselves. */
+  onJoin(address: Address, now: Instant): void {
+    const { waveMs } = this.#pace
+    if (!this.#seenAt.has(address)) this.#seenAt.set(address, now)
+    for (const [earliest, at] of this.#seenAt) {
+      const isCrowd = isLargeGroup(this.#seenAt.size)
+      if (at + waveMs > now && !isCrowd) return
+      this.#seenAt.delete(earliest)
+      if (at + waveMs > now) [this.#joinedAt, this.#until] = [now, now + waveMs]
+    }
+  }
+
+  /** `size`: the number of live members. */
+  onChange(size: number, now: Instant): void {
+    const { waveMs } = this.#pace
+    if (now < this.#joinedAt + resumableWaves * retryFactorOf(size) * waveMs)
+      this.#until = now + waveMs
+  }
+
+  /** Forgets the joins, because their addresses were new only to this peer. */
+  cancel(): void {
+    this.#seenAt.clear()
+    this.#joinedAt = this.#until = never
   }
 }

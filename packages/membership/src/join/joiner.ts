@@ -10,6 +10,7 @@ import {
   earliest,
   type Instant,
   integerBelow,
+  isLargeGroup,
   type PeerId,
   type Random,
 } from '@quorate/kernel'
@@ -64,13 +65,13 @@ export class JoinManager {
     this.#unverified = new UnverifiedPeers(pace)
   }
 
-  /** Adds an address proposed by discovery. */
-  discover(address: Address, now: Instant): void {
-    if (this.knows(address)) return
+  /** Adds an address proposed by discovery. Returns whether it is new. */
+  discover(address: Address, now: Instant): boolean {
+    if (this.knows(address)) return false
     const { view, pace } = this.#options
     // A peer that knows other members will probably learn of the new one through gossip first.
     const waitMs = view.table.liveOthers === 0 ? 0 : pace.joinRetryMs
-    this.#seeds.discover(address, this.#drawSequence(), now + waitMs)
+    return this.#seeds.discover(address, this.#drawSequence(), now + waitMs)
   }
 
   /** Whether a join to this address would find nothing new. */
@@ -113,6 +114,11 @@ export class JoinManager {
     return this.#unverified.size > 0
   }
 
+  /** Whether the unverified peers are a large group with this peer and the member that has reported them. */
+  get verifiesMany(): boolean {
+    return isLargeGroup(this.#unverified.size + 2)
+  }
+
   /** Stops contacting a peer that has become a member. */
   entered({ id, address }: Member): void {
     if (this.#unverified.delete(id)) this.#options.mark('stranger-introduced')
@@ -143,7 +149,7 @@ export class JoinManager {
   /** Sends the joins and pings that are due. */
   flush(now: Instant): void {
     const { sender, detector, mark } = this.#options
-    const patience = detector.patience(now, this.#unverified.size)
+    const patience = detector.patience(now, this.#unverified.size, this.#seeds.size)
     for (const join of this.#seeds.due(now, this.#hasView ? 1 : joinsAtOnce, patience)) {
       this.#sendJoin(join)
     }

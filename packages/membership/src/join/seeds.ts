@@ -50,13 +50,16 @@ export class SeedList {
   /**
    * Asks this address from `at` on. An address that is discovered again keeps its backoff and is not
    * forgotten: a dead seed would otherwise get a new burst of joins each time the patience ran out.
+   * Returns whether the address is new.
    */
-  discover(address: Address, sequence: number, at: Instant): void {
+  discover(address: Address, sequence: number, at: Instant): boolean {
     const known = this.#candidates.get(address)
     if (known !== undefined) known.since = at
     else if (this.#evictIfFull()) {
       this.#candidates.set(address, { sequence, since: at, attempts: 0, nextAt: at })
+      return true
     }
+    return false
   }
 
   /** Whether a pending join has this sequence number. */

@@ -176,8 +176,7 @@ export class View {
     switch (member.status) {
       case 'alive': {
         const isPlain = known.member.status === 'alive' && known.member.address === member.address
-        const mayBatch = isPlain && source.hub !== undefined
-        this.#becomeAlive(member, now, mayBatch && this.#batch(member.id, false, source.hub))
+        this.#becomeAlive(member, now, isPlain && this.#batch(member.id, false, source.hub))
         break
       }
       case 'suspect':
