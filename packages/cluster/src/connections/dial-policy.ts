@@ -28,21 +28,19 @@ export function ofDemand({ silence, load }: DialParts, reason: DialReason): Urge
   return ({ frame: 'urgent', awaited: 'needed', upkeep: 'spare', probe, relay } as const)[reason]
 }
 
-/** The urgency of a link that this peer keeps. */
+/** The urgency of a link that this peer keeps. `isUnmet`: neither peer has dialled the other yet. */
 export function ofWanted(
-  parts: DialParts,
+  { id, election, membership, state, load, localStatus, silence }: DialParts,
   peer: PeerId,
-  hasEnded: boolean,
-  isUntried: boolean,
+  { hasEnded, isUnmet }: { readonly hasEnded: boolean; readonly isUnmet: boolean },
 ): Urgency {
-  const { id, election, membership, state, load } = parts
   const { leader } = election
   const voters = state.configuration?.voters ?? []
   const isVoter = voters.includes(id)
   if (!load.isLarge || peer === leader || (isVoter && voters.includes(peer))) return 'urgent'
   // A dial to a host that is gone costs no handshake, but would hold up the others.
   if (membership.get(peer)?.status === 'dead' || hasEnded) return 'urgent'
-  // After a failover, the new leader invites the learners that have no link to it yet.
-  const isInvited = isUntried && state.session !== undefined
-  return leader === id || (leader === undefined && !isVoter && !isInvited) ? 'needed' : 'spare'
+  if (leader === id) return 'needed'
+  const isInvited = localStatus.clusterId !== undefined && silence.now < load.sparesFrom && isUnmet
+  return leader === undefined && !isVoter && !isInvited ? 'needed' : 'spare'
 }

@@ -92,7 +92,8 @@ export class LifelineHolder implements Component {
 
   /** Sessions and elections go first. Many joiners can overload the voters without feeling it themselves. */
   get #mustWait(): boolean {
-    return this.#parts.silence.shedsWork || this.#parts.load.isJoining
+    const { silence, load } = this.#parts
+    return silence.shedsWork || load.isJoining || silence.now < load.sparesFrom
   }
 
   onInput(input: ClusterInput, now: Instant): void {

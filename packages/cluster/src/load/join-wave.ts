@@ -1,8 +1,8 @@
 /** Tells from the number of members without a session whether many are joining at once. */
-import { type Instant, isLargeGroup, type PeriodTiming, safetyPeriodOf } from '@quorate/kernel'
+import { type Instant, isLargeGroup, type PeriodTiming, retryFactorOf, safetyPeriodOf } from '@quorate/kernel'
 
 /** Members may keep arriving, so a wave lasts at most this many safety periods. */
-const maxPeriods = 6
+const maxPeriods = 10
 
 export class JoinWave {
   readonly #timing: PeriodTiming
@@ -16,7 +16,8 @@ export class JoinWave {
 
   /**
    * `waiting` counts the live members without a session. A wave ends when all have one, or when a
-   * leader has given none for half a safety period: some members may never be admitted.
+   * leader has given none for half a safety period: some members may never be admitted. Many joiners
+   * slow each other, so they get longer.
    */
   isRunning(waiting: number, now: Instant, hasLeader = true): boolean {
     // The joiners and their leader are a large group by themselves.
@@ -25,7 +26,7 @@ export class JoinWave {
     const hasAdvanced = waiting < this.#waiting && (now < this.#until || areMany)
     const periodMs = safetyPeriodOf(this.#timing)
     if (now >= this.#until && (hasLeader || !isLargeGroup(this.#waiting + 1))) this.#begunAt = now
-    if (hasBegun || hasAdvanced) this.#until = now + periodMs / 2
+    if (hasBegun || hasAdvanced) this.#until = now + (periodMs / 2) * retryFactorOf(waiting)
     if (waiting === 0) this.#until = now
     this.#waiting = waiting
     return now < Math.min(this.#until, this.#begunAt + maxPeriods * periodMs)

@@ -22,6 +22,9 @@ const maxPeriods = 12
 /** A check reads every member, so thirty peers that checked often would slow the changes that they wait for. */
 const checkInterval = { firstMs: 5, growth: 1.04, maxHeartbeats: 4 }
 
+/** While many members join, a check can only find that they still do. */
+const joiningFactor = 4
+
 /** How many heartbeats after joining this peer may still need to meet all live members. */
 const meetingHeartbeats = 8
 
@@ -77,7 +80,7 @@ export class Readiness implements Component {
     const until = this.#limitFrom + this.#limitPeriods * safetyPeriodOf(timing)
     const isTolerant = !isMoving && !isSettling && this.#toleratesFailure(now)
     this.isReady = isTolerant || now >= until
-    const maxIntervalMs = checkInterval.maxHeartbeats * timing.heartbeatMs
+    const maxIntervalMs = checkInterval.maxHeartbeats * timing.heartbeatMs * (load.isJoining ? joiningFactor : 1)
     // The timing may have changed since the last check.
     const intervalMs = Math.min(this.#intervalMs, maxIntervalMs)
     this.#checkAt = Math.min(now + intervalMs, until)

@@ -36,7 +36,7 @@ export class LocalStatus {
   /** Peers that follow the log without a vote, as far as this voter knows. */
   learners: readonly PeerId[] = []
   /**
-   * The learners that have not registered with this new leader yet.
+   * The members that this leader dials although they have not registered; see `invitations`.
    * @internal
    */
   invited: readonly PeerId[] = []

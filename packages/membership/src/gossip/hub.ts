@@ -49,6 +49,9 @@ export class Hub {
 
   /** `knownTo`: the hub of the member that has sent the record, if it came in a batch or a view. */
   add(id: PeerId, isNew: boolean, knownTo: PeerId | undefined, now: Instant): void {
+    // The hub's own batches need no answer.
+    const isOwn = this.#former === this.#view.self.member.id
+    if (knownTo !== undefined && knownTo === this.#former && !isOwn) return
     this.#changed.set(id, knownTo)
     if (isNew) this.#newcomers.add(id)
     // The other packets of the same view follow at once.
