@@ -146,8 +146,9 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const list = isAuto ? ports.list?.kind : undefined
   const leaderWork = new LeaderWork(parts)
   const delisted = isAuto && !lan ? delistedVoters(parts, hints, ports) : undefined
-  const fleet = lan?.fleet ?? delisted
-  const autopilot = isObserver ? undefined : new Autopilot(parts, list, leaderWork, fleet)
+  const autopilot = isObserver
+    ? undefined
+    : new Autopilot(parts, list, leaderWork, lan?.fleet ?? delisted)
   const ready = readinessParts({ ...parts, hints }, autopilot?.peers, ports, options, former)
   const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot, former?.messenger)
@@ -180,7 +181,6 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     refusals,
     divergence(parts, isDurable, lan?.diverged.onContradiction ?? stopForLeader(parts)),
     ...beforeDials(parts, lifelines, isDurable || options.bootstrap !== undefined),
-    invitations(parts),
     parts.connections,
     keepAliveCarrier(parts),
     // A gateway can close a link while its sender is still running.
@@ -255,6 +255,7 @@ function beforeDials(
     leaderTag(parts),
     statusPublisher(parts),
     isReplica ? undefined : new LeaderFirst(parts, holder),
+    invitations(parts),
   ]
 }
 

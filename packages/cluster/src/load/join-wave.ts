@@ -1,5 +1,11 @@
 /** Tells from the number of members without a session whether many are joining at once. */
-import { type Instant, isLargeGroup, type PeriodTiming, retryFactorOf, safetyPeriodOf } from '@quorate/kernel'
+import {
+  type Instant,
+  isLargeGroup,
+  type PeriodTiming,
+  retryFactorOf,
+  safetyPeriodOf,
+} from '@quorate/kernel'
 
 /** Members may keep arriving, so a wave lasts at most this many safety periods. */
 const maxPeriods = 10

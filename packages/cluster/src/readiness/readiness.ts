@@ -80,7 +80,8 @@ export class Readiness implements Component {
     const until = this.#limitFrom + this.#limitPeriods * safetyPeriodOf(timing)
     const isTolerant = !isMoving && !isSettling && this.#toleratesFailure(now)
     this.isReady = isTolerant || now >= until
-    const maxIntervalMs = checkInterval.maxHeartbeats * timing.heartbeatMs * (load.isJoining ? joiningFactor : 1)
+    const maxIntervalMs =
+      checkInterval.maxHeartbeats * timing.heartbeatMs * (load.isJoining ? joiningFactor : 1)
     // The timing may have changed since the last check.
     const intervalMs = Math.min(this.#intervalMs, maxIntervalMs)
     this.#checkAt = Math.min(now + intervalMs, until)

@@ -50,7 +50,10 @@ export interface Ports extends RejoinPorts {
   readonly counters?: object
   /** Replaces the secrets; throws if they are invalid. Undefined if nothing is encrypted. */
   readonly rotateSecret?: (secrets: Secrets) => void
-  /** Starts delivering network inputs to `handle`, and starts discovery. */
+  /**
+   * Starts delivering network inputs to `handle`, and starts discovery. `isKnown` says whether a live
+   * member has an address, which then needs no authentication probe.
+   */
   open: (handle: (input: NetworkInput) => void, isKnown?: (address: Address) => boolean) => void
   /** Announces the shutdown to discovery, closes every socket and stops delivering inputs. */
   close: () => Promise<void>

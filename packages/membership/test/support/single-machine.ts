@@ -61,8 +61,9 @@ export class SingleMachine {
       now: 0,
     })
     for (let n = 1; n <= others; n++) this.hearStream(n, { type: 'gossip' }, [update(member(n))])
-    // Run until the gossip about them has drained.
+    // Run until the gossip about them has drained, and the wave of a large group is over.
     this.runAnswering(1_000)
+    while (this.machine.loadFactor(this.now) > 1) this.runAnswering(1_000)
     this.clear()
   }
 
