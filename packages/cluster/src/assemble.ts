@@ -94,13 +94,12 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
   const isAuto = options.bootstrap === 'auto'
   const expect = typeof options.bootstrap === 'object' ? options.bootstrap.expect : undefined
   const isObserver = options.voter === false
-  assert(!isAuto || ports.list !== undefined, "bootstrap 'auto' needs a list of replicas")
-  assert(!isObserver || options.bootstrap === undefined, 'an observer does not bootstrap')
+  checkRole(ports, options)
 
   const { own, settings } = createSettings(ports, options)
   const { timing } = settings
-  const limits: GrantLimits = grantLimitsOf(() => auto)
-  const machines = createMachines(ports, { ...options, timing }, own, limits, {
+  const machines = createMachines(ports, { ...options, timing }, own, {
+    grantLimits: grantLimitsOf(() => auto),
     mayReplaceSession: (former: SessionId): boolean => lan?.mayReplaceSession(former) ?? true,
     sendsCopies: (to: PeerId): boolean => parts.connections.sendsCopies(to, parts.silence.now),
     mayBootstrap: (): boolean => localStatus.mayBootstrap,
@@ -120,12 +119,7 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     nonce: boot.nonce,
     describe: (poll) => ({ status: auto.status(), device: lan?.describe?.(poll) }),
   })
-  const census = new Census({
-    timing,
-    poll: polls.poll,
-    probe: (effect) => parts.context.push(effect),
-    onWanted: () => parts.context.noteNews(),
-  })
+  const census = createCensus(parts, polls)
   const auto: AutoMember = new AutoMember(parts, ports, {
     census,
     poll: polls.poll,
@@ -150,7 +144,6 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     ? undefined
     : new Autopilot(parts, list, leaderWork, lan?.fleet ?? delisted)
   const ready = readinessParts({ ...parts, hints }, autopilot?.peers, ports, options, former)
-  const probeSavings = new ProbeSavings(parts)
   const messenger = new Messenger(parts, inbox, boot, former?.messenger)
   const lifelines = lifelineComponents(parts, inbox, ports)
   // The order matters: a peer chooses its cluster before it bootstraps, publishes tags or dials.
@@ -199,9 +192,20 @@ export function assemble(ports: Ports, options: ClusterOptions, former?: Assembl
     new ShutdownRunner(parts, autopilot, messenger),
     ...ready.components,
   ].filter((component) => component !== undefined)
-  const named = { inbox, settings, auto, probeSavings, hints, leaderWork, expectBootstrap, lan }
+  const named = { inbox, settings, auto, hints, leaderWork, expectBootstrap, lan, messenger }
+  const probeSavings = new ProbeSavings(parts)
   const watchFeed = new WatchFeed(state, former?.watchFeed.hub)
-  return { ...parts, ...named, messenger, watchFeed, waitReason, components, ready, lifelines }
+  return { ...parts, ...named, probeSavings, watchFeed, waitReason, components, ready, lifelines }
+}
+
+function createCensus({ timing, context }: ClusterParts, { poll }: Polls): Census {
+  const onWanted = (): void => context.noteNews()
+  return new Census({ timing, poll, probe: (effect) => context.push(effect), onWanted })
+}
+
+function checkRole({ list }: Ports, { bootstrap, voter }: ClusterOptions): void {
+  assert(bootstrap !== 'auto' || list !== undefined, "bootstrap 'auto' needs a list of replicas")
+  assert(voter !== false || bootstrap === undefined, 'an observer does not bootstrap')
 }
 
 function waitReasonOf(auto: AutoMember, lan: Assembly['lan'], expect?: ExpectBootstrap) {

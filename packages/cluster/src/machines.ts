@@ -2,11 +2,7 @@
 import { Bootstrap, decodeVote, Election } from '@quorate/election'
 import { assert, type PeerId, type Ports, startAt, voteValue } from '@quorate/kernel'
 import { Membership } from '@quorate/membership'
-import {
-  type GrantLimits,
-  ReplicatedState,
-  type ReplicatedStateOptions,
-} from '@quorate/replicated-state'
+import { ReplicatedState, type ReplicatedStateOptions } from '@quorate/replicated-state'
 import type { ClusterOptions } from './contract/cluster.ts'
 import { supports } from './members/feature-support.ts'
 import { decodeSettings, limitsOf } from './settings/settings.ts'
@@ -27,8 +23,7 @@ export function createMachines(
   ports: Ports,
   options: ClusterOptions,
   settings: Uint8Array,
-  grantLimits: GrantLimits,
-  rules: Required<Pick<ReplicatedStateOptions, 'mayReplaceSession'>> & {
+  rules: Required<Pick<ReplicatedStateOptions, 'mayReplaceSession' | 'grantLimits'>> & {
     readonly sendsCopies: (to: PeerId) => boolean
     readonly mayBootstrap: () => boolean
   },
@@ -69,7 +64,6 @@ export function createMachines(
       isDurable: storage.isDurable,
       limitsOf,
       settingsOf: decodeSettings,
-      grantLimits,
       ...rules,
       // The nonce is random for each process run, and a run leads a term only once.
       termId: 1 + digestOfId(boot.nonce) * 2 ** 24 + digestOfId(id + boot.nonce),

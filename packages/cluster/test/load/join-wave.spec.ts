@@ -19,15 +19,19 @@ describe('JoinWave', () => {
     assert.equal(running(7, 5, 1, 0), '....')
   })
 
-  it('ends after six safety periods if members keep arriving', () => {
-    const waiting = Array.from({ length: 40 }, (_, second) => 10 - (second % 2))
-    assert.equal(running(...waiting), '#'.repeat(30) + '.'.repeat(10))
+  it('ends after ten safety periods if members keep arriving', () => {
+    const waiting = Array.from({ length: 60 }, (_, second) => 10 - (second % 2))
+    assert.equal(running(...waiting), '#'.repeat(50) + '.'.repeat(10))
   })
 
-  it('waits for a leader, for at most six safety periods', () => {
+  it('waits for a leader, for at most ten safety periods', () => {
     const wave = new JoinWave(lanTiming)
-    const runs = [0, 10, 29, 30, 300].map((second) => wave.isRunning(20, 1_000 * second, false))
+    const runs = [0, 10, 49, 50, 300].map((second) => wave.isRunning(20, 1_000 * second, false))
     assert.deepEqual(runs, [true, true, true, false, false])
+  })
+
+  it('gives many waiting members longer to advance', () => {
+    assert.equal(running(16, 16, 16, 16, 16, 16), '#####.')
   })
 
   it('ends if the waiting members are never admitted', () => {

@@ -149,7 +149,7 @@ export class JoinManager {
   /** Sends the joins and pings that are due. */
   flush(now: Instant): void {
     const { sender, detector, mark } = this.#options
-    const patience = detector.patience(now, this.#unverified.size, this.#seeds.size)
+    const patience = detector.patience(now, this.#unverified.size + this.#seeds.size)
     for (const join of this.#seeds.due(now, this.#hasView ? 1 : joinsAtOnce, patience)) {
       this.#sendJoin(join)
     }

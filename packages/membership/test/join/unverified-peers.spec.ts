@@ -134,7 +134,7 @@ describe('an unknown peer that reports itself', () => {
   })
 
   it('is not crowded out by unverified peers that stay silent', () => {
-    const solo = new SingleMachine(1)
+    const solo = new SingleMachine(1, 7, { verifiesAll: true })
     const start = solo.sent.length
     for (let n = 100; n < 600; n++) solo.hear(n, { type: 'gossip' }, [update(member(n))])
     solo.hear(1, { type: 'gossip' }, [update(member(700))])

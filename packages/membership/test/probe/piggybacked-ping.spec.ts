@@ -70,13 +70,17 @@ describe('a ping piggybacked on an ack', () => {
   })
 
   it('does not starve the round when many members ping at once', () => {
-    const solo = new SingleMachine(30)
-    const asks = Array.from({ length: 30 }, (_, i) => asked(solo, i + 1))
+    const solo = new SingleMachine(7)
+    const asks = Array.from({ length: 7 }, (_, i) => asked(solo, i + 1))
     const probed = asks.filter((it) => it !== undefined).length
     assert.ok(probed >= 1 && probed <= 2, `${probed} piggybacked pings`)
     solo.clear()
     solo.run(3 * probeIntervalMs)
     assert.ok(solo.sentOf('ping').length > 0)
+  })
+
+  it('is not sent in a large group, whose rare probes must find the silent members', () => {
+    assert.equal(asked(new SingleMachine(30), 1), undefined)
   })
 
   it('is not sent by an unhealthy peer, whose rare probes must not be postponed', () => {

@@ -50,7 +50,7 @@ export class SingleMachine {
   readonly effects: MembershipEffect[] = []
 
   /** Starts with `others` other members in the view. */
-  constructor(others = 0, seed = 7) {
+  constructor(others = 0, seed = 7, { verifiesAll = false } = {}) {
     this.machine = new Membership({
       cluster: 'test',
       id: 'me',
@@ -59,11 +59,11 @@ export class SingleMachine {
       timing,
       random: seededRandom(seed),
       now: 0,
+      verifiesAll: () => verifiesAll,
     })
     for (let n = 1; n <= others; n++) this.hearStream(n, { type: 'gossip' }, [update(member(n))])
     // Run until the gossip about them has drained, and the wave of a large group is over.
-    this.runAnswering(1_000)
-    while (this.machine.loadFactor(this.now) > 1) this.runAnswering(1_000)
+    this.runAnswering(others > 8 ? 40_000 : 1_000)
     this.clear()
   }
 

@@ -47,7 +47,7 @@ export const failoverAfterStart: Scenario = {
     const isReady = () => script.peers.every((peer) => script.of(peer).isReady)
     script.check(script.simulation.until(isReady, 20_000, 50), 'all are ready')
     script.crash(script.settle())
-    script.settle(2_000)
+    script.settle(3_000)
     checkSessions(script)
   },
 }

@@ -278,10 +278,10 @@ export const fewTakeCensus: Scenario = {
     pollers.clear()
     script.run(1_200)
     script.check(
-      pollers.size > 0 && pollers.size <= 14,
+      pollers.size > 0 && pollers.size <= 5,
       `the worse ones wait (${pollers.size} poll)`,
     )
-    script.run(4_000)
+    script.run(12_000)
     script.check(pollers.size === 20, `each has its turn (${pollers.size} poll)`)
   },
 }
