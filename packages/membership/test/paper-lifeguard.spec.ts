@@ -225,7 +225,7 @@ describe('Lifeguard', () => {
     // Gossip targets are random, so use several seeds to rule out luck.
     for (let seed = 1; seed <= 5; seed++) {
       const solo = new SingleMachine(10, seed)
-      solo.runAnswering(27 * probeIntervalMs + 2 * probeTimeoutMs, [1])
+      solo.runAnswering(19 * probeIntervalMs + 2 * probeTimeoutMs, [1])
       assert.ok(solo.changes().includes('suspect m1'))
       const [first] = solo.sentOf('gossip')
       assert.equal(first?.to, addressOf(1))

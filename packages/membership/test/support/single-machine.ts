@@ -63,7 +63,7 @@ export class SingleMachine {
     })
     for (let n = 1; n <= others; n++) this.hearStream(n, { type: 'gossip' }, [update(member(n))])
     // Run until the gossip about them has drained, and the wave of a large group is over.
-    this.runAnswering(others > 8 ? 40_000 : 1_000)
+    this.runAnswering(others > 15 ? 40_000 : 1_000)
     this.clear()
   }
 
