@@ -4,6 +4,7 @@ import {
   leaderBatches,
 } from '../../src/scenarios/election/leader-batches.ts'
 import { leaderKeepsStalling } from '../../src/scenarios/election/lost-leases.ts'
+import * as crowds from '../../src/scenarios/network/crowds.ts'
 import * as failover from '../../src/scenarios/network/large-failover.ts'
 import * as outages from '../../src/scenarios/network/outages.ts'
 import * as overload from '../../src/scenarios/network/overload.ts'
@@ -282,9 +283,44 @@ export const measures = [
   {
     name: 'replicas take the census in turns',
     file: 'cluster/src/auto/starter.ts',
-    find: '!parts.load.isLarge',
-    replace: 'true',
+    find: 'turnIntervals = 3',
+    replace: 'turnIntervals = 0',
     scenario: overload.fewTakeCensus,
+  },
+  {
+    name: 'the records of a wave travel in batches',
+    file: 'membership/src/membership.ts',
+    find: 'if (!this.#wave.isRunning(now)) return false',
+    replace: 'return false',
+    scenario: crowds.quietStart,
+  },
+  {
+    name: 'joiners wait for their invitation',
+    file: 'cluster/src/connections/dial-policy.ts',
+    find: '&& !isInvited',
+    replace: '',
+    scenario: crowds.quietStart,
+  },
+  {
+    name: 'a new leader invites its learners',
+    file: 'cluster/src/connections/invitations.ts',
+    find: '!isElected ||',
+    replace: 'true ||',
+    scenario: crowds.invitedAfterCrash,
+  },
+  {
+    name: 'learners take turns for their spare links',
+    file: 'cluster/src/load/load.ts',
+    find: 'turnMs = 400',
+    replace: 'turnMs = 0',
+    scenario: crowds.fiftyStart,
+  },
+  {
+    name: 'a large group shares its probes',
+    file: 'membership/src/probe/detector.ts',
+    find: 'isLargeGroup(size / 2)',
+    replace: 'false',
+    scenario: crowds.flatWork,
   },
   {
     name: 'broadcasts share frames',
