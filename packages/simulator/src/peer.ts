@@ -454,7 +454,7 @@ export class SimulatedPeer {
       storage: (this.isDamaged ? this.#newDisk('memory') : this.#disk).open(process),
       stored: this.#disk.stored(),
       damage: this.isDamaged ? new Error('the disk is damaged') : undefined,
-      open: (handle) => {
+      open: (handle, isKnown) => {
         deliver = handle
         this.#deliver = handle
         lan?.open(handle)
@@ -464,7 +464,7 @@ export class SimulatedPeer {
         lifelines.open(process, handle)
         prober.open(handle)
         gossip.open(process, handle)
-        discovery.open(process, handle)
+        discovery.open(process, handle, isKnown)
       },
       close: () => Promise.resolve(),
     }

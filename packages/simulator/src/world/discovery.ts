@@ -13,6 +13,8 @@ export class Discovery {
   readonly #topology: Topology
   readonly #everSeen = new Set<Address>()
   readonly #handles = new WeakMap<SimulatedProcess, Handle>()
+  /** The host drops the address of a live member without a step, so that costs no processor time. */
+  readonly #knows = new WeakMap<SimulatedProcess, ((address: Address) => boolean) | undefined>()
   /** Turns automatic discovery off. */
   isSilent = false
 
@@ -21,7 +23,8 @@ export class Discovery {
     this.#topology = topology
   }
 
-  open(process: SimulatedProcess, handle: Handle): void {
+  open(process: SimulatedProcess, handle: Handle, isKnown?: (address: Address) => boolean): void {
+    this.#knows.set(process, isKnown)
     this.#everSeen.add(process.address)
     this.#handles.set(process, handle)
     this.#plan(process, handle, this.#world.between(1, 80))
@@ -70,6 +73,7 @@ export class Discovery {
   #report(process: SimulatedProcess, handle: Handle): void {
     if (this.isSilent) return
     for (const other of this.#topology.listeners()) {
+      if (this.#knows.get(process)?.(other.address) === true) continue
       if (this.#topology.isOpenBothWays(other.machine, process.machine)) {
         process.arrive('datagram', () => handle({ type: 'discovered', address: other.address }))
       }

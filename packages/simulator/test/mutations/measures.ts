@@ -38,15 +38,15 @@ export const measures = [
   {
     name: 'spare dials wait for a failover',
     file: 'cluster/src/load/load.ts',
-    find: 'this.isJoining || this.#failoverUntil !== undefined',
+    find: 'this.isJoining || this.#urgentUntil !== undefined',
     replace: 'this.isJoining',
     scenario: failover.thirtyFailOver,
   },
   {
     name: 'spare dials wait for joiners',
     file: 'cluster/src/load/load.ts',
-    find: 'this.isJoining || this.#failoverUntil !== undefined',
-    replace: 'this.#failoverUntil !== undefined',
+    find: 'this.isJoining || this.#urgentUntil !== undefined',
+    replace: 'this.#urgentUntil !== undefined',
     scenario: overload.thirtyBroadcast,
   },
   {
