@@ -144,7 +144,7 @@ export type ElectionEffect =
   | { readonly type: 'transfer'; readonly target: PeerId; readonly outcome: TransferOutcome }
   /**
    * A voter's election timeout has grown to `ms`, or is the usual one again. Only the leader knows
-   * whether overload is the cause.
+   * whether overload is the cause, and a precaution does not count as that.
    */
   | {
       readonly type: 'election-timeout'

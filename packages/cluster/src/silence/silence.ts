@@ -10,8 +10,8 @@ import { recoveryMs } from './thresholds.ts'
 
 type Parts = BaseParts & { readonly load: Load }
 
-/** For how long a report of excess calls counts. The stalls that they cause can delay the next report. */
-const excessCallsMs = 3_000
+/** For how long stalls are expected after the last sign. They can delay the next one. */
+const expectedStallsMs = 3_000
 
 export class Silence implements Component {
   /** When this peer last redialled a silent link. That counts as an outage. */
@@ -20,7 +20,7 @@ export class Silence implements Component {
   now: Instant = never
   readonly #parts: Parts
   #electionTimeoutMs: number | undefined
-  #excessCallsUntil: Instant = never
+  #stallsUntil: Instant = never
   #expectedStalls = false
 
   constructor(parts: Parts) {
@@ -61,14 +61,15 @@ export class Silence implements Component {
 
   /** Tells the election of overload. A session must outlast more than two election timeouts. */
   begin(now: Instant): void {
-    const { membership, election, timing, context } = this.#parts
+    const { membership, election, state, timing, context } = this.#parts
     this.now = now
     const longMs = Math.min(timing.sessionTimeoutMs / 3, maxElectionTimeoutMs)
     // Membership misses the short stalls that fall between its timers.
     const isOverloaded = membership.isOverloaded(now) || election.isStalledByWork(now)
     const canGrow = longMs > timing.electionTimeoutMs
-    // The garbage collector stalls a process in which thousands of calls wait.
-    const expectsStalls = canGrow && now < this.#excessCallsUntil
+    // A new process compiles the code of a term as it runs it. Under overload, that outlasts a lease.
+    if (isOverloaded && state.session === undefined) this.#stallsUntil = now + expectedStallsMs
+    const expectsStalls = canGrow && now < this.#stallsUntil
     const isNeeded = isOverloaded || expectsStalls || this.state === 'backlogged'
     const electionTimeoutMs = isNeeded && canGrow ? longMs : undefined
     if (electionTimeoutMs === this.#electionTimeoutMs && expectsStalls === this.#expectedStalls)
@@ -82,7 +83,8 @@ export class Silence implements Component {
     })
   }
 
+  /** The garbage collector stalls a process in which thousands of calls wait. */
   onInput(input: ClusterInput, now: Instant): void {
-    if (input.type === 'excess-calls') this.#excessCallsUntil = now + excessCallsMs
+    if (input.type === 'excess-calls') this.#stallsUntil = now + expectedStallsMs
   }
 }

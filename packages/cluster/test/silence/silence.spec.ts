@@ -14,6 +14,7 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
     load: { isLarge: false, hasUrgentWork: false },
     loadFactor: 1,
     isOverloaded: false,
+    state: { configuration: { voters }, session: {} },
     ...given,
   }
   const inputs = []
@@ -27,9 +28,7 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
       loadFactor: () => facts.loadFactor,
       isOverloaded: () => facts.isOverloaded,
     },
-    state: {
-      configuration: { voters },
-    },
+    state: facts.state,
     context: { to: (_, input) => inputs.push(input) },
   })
   const silence = new Silence(parts)
@@ -102,6 +101,16 @@ describe('the election timeout', () => {
     assert.deepEqual(inputs, [{ ...longer, expectsStalls: true }])
     at(3_000)
     assert.deepEqual(inputs.slice(1), [{ type: 'overload' }])
+  })
+
+  it('grows at once for an overloaded peer without a session, until it has had one for 3 s', () => {
+    const { facts, at, inputs } = peerWith({ isOverloaded: true, state: { session: undefined } })
+    at(0)
+    facts.state.session = {}
+    at(2_999)
+    assert.deepEqual(inputs, [{ ...longer, expectsStalls: true }])
+    at(3_000)
+    assert.deepEqual(inputs.slice(1), [longer])
   })
 
   it('grows while the backlog of an outage lasts', () => {

@@ -3,7 +3,7 @@ import {
   batchAtPreferredLeader,
   leaderBatches,
 } from '../../src/scenarios/election/leader-batches.ts'
-import { leaderKeepsStalling } from '../../src/scenarios/election/lost-leases.ts'
+import { leaderKeepsStalling, starvedStart } from '../../src/scenarios/election/lost-leases.ts'
 import * as failover from '../../src/scenarios/network/large-failover.ts'
 import * as outages from '../../src/scenarios/network/outages.ts'
 import * as overload from '../../src/scenarios/network/overload.ts'
@@ -19,6 +19,20 @@ export const measures = [
     find: 'this.#lostLeases.electionTimeoutMs(this.#now) ?? 0',
     replace: '0',
     scenario: leaderKeepsStalling,
+  },
+  {
+    name: 'an overloaded start expects stalls',
+    file: 'cluster/src/silence/silence.ts',
+    find: 'isOverloaded && state.session === undefined',
+    replace: 'false',
+    scenario: starvedStart,
+  },
+  {
+    name: 'the precaution of an overloaded start ends',
+    file: 'cluster/src/silence/silence.ts',
+    find: ' && state.session === undefined',
+    replace: '',
+    scenario: starvedStart,
   },
   {
     name: "a successor expects the stalls of the leader's work",

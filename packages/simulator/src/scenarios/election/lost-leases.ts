@@ -76,6 +76,31 @@ export const excessCalls: Scenario = {
   },
 }
 
+export const starvedStart: Scenario = {
+  name: 'the first leader of overloaded peers outlasts a stall, but has the usual timeout 3 s later',
+  run: (begin) => {
+    const script = begin()
+    const leader = startOverloaded(script)
+    stallLeader(script)
+    script.check(script.leader() === leader && script.marks('won') === 1, 'it still leads')
+    for (let n = 0; n < 14; n++) stallAll(script)
+    script.pause(leader)
+    script.failover(leader, 600)
+    script.conclude()
+  },
+}
+
+export const starvedLeaderHangs: Scenario = {
+  name: 'the first leader of overloaded peers is replaced within 2 s if it hangs',
+  run: (begin) => {
+    const script = begin()
+    const leader = startOverloaded(script)
+    script.pause(leader)
+    script.failover(leader, 2_000)
+    script.conclude()
+  },
+}
+
 export const leaderFallsSick: Scenario = {
   name: 'a leader whose pauses keep growing gives way to a healthy voter',
   run: (begin) => {
@@ -295,6 +320,15 @@ function overload(script: Script): SimulatedPeer {
   return script.settle()
 }
 
+/** Returns the first leader of three peers that were overloaded before they had one. */
+function startOverloaded(script: Script): SimulatedPeer {
+  const peers = script.startMany(3, { hasBootstrap: true })
+  const ballots = peers.map((from) => script.hold({ from, when: 'pre-vote-request' }))
+  slowDown(script)
+  for (const held of ballots) held.drop()
+  return script.settle()
+}
+
 function stallLeader(script: Script): void {
   const leader = script.settle()
   script.pause(leader)
@@ -307,13 +341,15 @@ function stallLeader(script: Script): void {
 export function slowDown(script: Script): void {
   const isOverloaded = (peer: SimulatedPeer) =>
     script.of(peer).membership.isOverloaded(script.runOf(peer).process.clock.now())
-  for (let n = 0; n < 40 && !script.peers.every(isOverloaded); n++) {
-    for (const peer of script.peers) script.pause(peer)
-    script.run(260)
-    for (const peer of script.peers) script.resume(peer)
-    script.run(130)
-  }
+  for (let n = 0; n < 40 && !script.peers.every(isOverloaded); n++) stallAll(script)
   script.check(script.peers.every(isOverloaded), 'all find the cluster overloaded')
+}
+
+function stallAll(script: Script): void {
+  for (const peer of script.peers) script.pause(peer)
+  script.run(260)
+  for (const peer of script.peers) script.resume(peer)
+  script.run(130)
 }
 
 /** Stalls the leader repeatedly, and then for just longer than its lease. */
