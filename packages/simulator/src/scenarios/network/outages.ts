@@ -2,7 +2,7 @@
  * A short outage, or a firewall that forgets its flows, costs no session and few handshakes (V1).
  * Guards the table in cluster/src/silence, `SilentLinks` in cluster/src/connections, and membership's `Isolation`.
  */
-import { datacenterTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import { datacenterTiming, economyTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import { coldFailover } from '../../world/processor.ts'
 import { readParts, stateComponent } from '../frame-reader.ts'
@@ -17,6 +17,7 @@ import {
 } from '../large-clusters.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
+import { has } from '../state/orphaned-keys.ts'
 
 /** A real link is closed after this much silence (runtime/src/links/stall-detector.ts). */
 const linkBreakMs = 9_000
@@ -51,8 +52,10 @@ export const shortOutageOnHost: Scenario = {
 
 /** Without disks, the leader's permit rests on the list, and ends sessions sooner than their timeout. */
 export const shortOutageWithDns: Scenario = {
-  name: 'an outage of 2 s among 15 replicas with a DNS list and no disks costs no session',
-  run: (begin) => checkShortOutage(replicas(begin, 'external'), 2_000),
+  name: 'an outage of 2 s among 3 or 15 replicas with a DNS list and no disks costs no session',
+  run: (begin) => {
+    for (const size of [3, 15]) checkShortOutage(replicas(begin, 'external', size), 2_000)
+  },
 }
 
 const presets = { datacenter: datacenterTiming, lan: lanTiming, local: localTiming, wan: wanTiming }
@@ -67,6 +70,82 @@ export const longOutages: readonly Scenario[] = Object.entries(presets).flatMap(
     },
   })),
 )
+
+/** Each timing, and the share of its session timeout that the performance page gives for an outage. */
+const published = [
+  ['datacenter', datacenterTiming, 0.55],
+  ['short sessions', { ...lanTiming, sessionTimeoutMs: 2_000, safetyPeriodMs: 5_000 }, 0.65],
+  ['local', localTiming, 0.65],
+  ['lan', lanTiming, 0.65],
+  ['economy', economyTiming, 0.5],
+  ['wan', wanTiming, 0.65],
+] as const
+
+export const publishedOutages: readonly Scenario[] = published.map(([name, timing, share]) => ({
+  name: `three peers with ${name} outlast the published outage, and then forgotten flows`,
+  run: (begin) => {
+    const { script } = grow(begin, 3, 3, { timing, linkBreakMs })
+    shareTwoCores(script, coldFailover)
+    script.run(script.world.between(0, timing.sessionTimeoutMs))
+    checkSessionsOutlast(script, () => cutAll(script, share * timing.sessionTimeoutMs))
+    checkSessionsOutlast(script, () => {
+      for (const peer of script.peers)
+        script.simulation.links.forgetFlows(script.runOf(peer).process)
+    })
+  },
+}))
+
+export const blockedLinks: readonly Scenario[] = published.map(([name, timing]) => ({
+  name: `blocked TCP costs a holder with ${name} its lock within two session timeouts`,
+  run: (begin) => {
+    for (const role of ['leader', 'follower', 'learner'] as const) {
+      const { script, learners } = grow(begin, 4, 3, { timing, linkBreakMs })
+      const leader = script.settle()
+      const [follower, witness] = script.peers.filter((peer) => peer !== leader)
+      const holder = { leader, follower, learner: learners[0] }[role] as SimulatedPeer
+      script.done(script.lock(holder, '/e/lock'))
+      script.run(script.world.between(0.1, 0.5) * timing.sessionTimeoutMs)
+      for (const peer of script.peers.filter((one) => one !== holder)) {
+        script.stallLinks(holder, peer)
+        script.stallLinks(peer, holder)
+      }
+      const isFree = () => !has(script, witness as SimulatedPeer, '/e/lock')
+      script.until(`the ${role}'s lock is free`, isFree, 2 * timing.sessionTimeoutMs)
+    }
+  },
+}))
+
+/** Packet loss stalls links again and again. The simulator loses only datagrams, so this stalls them itself. */
+export const repeatedStalls: Scenario = {
+  name: 'sessions of 1 s outlast a long stall of all links that follows a short one',
+  run: (begin) => {
+    const { script } = grow(begin, 3, 3, { timing: datacenterTiming, linkBreakMs })
+    checkSessionsOutlast(script, () => {
+      for (const stallMs of [400, 3_000]) {
+        for (const from of script.peers) for (const to of script.peers) script.stallLinks(from, to)
+        script.run(stallMs)
+        script.heal()
+        script.run(1_000)
+      }
+    })
+  },
+}
+
+export const leaderOnlySends: Scenario = {
+  name: 'a leader that can only send is replaced within a second, and the others keep their sessions',
+  run: (begin) => {
+    const { script } = grow(begin, 5, 3, { linkBreakMs })
+    const leader = script.settle()
+    const others = script.peers.filter((peer) => peer !== leader)
+    const sessions = () => others.map((peer) => script.of(peer).state.session?.handle).join()
+    const before = sessions()
+    for (const peer of others) script.cut(peer, leader)
+    script.failover(leader, 1_000)
+    for (const peer of others) script.checkWrite(peer, '/a/1', 1_000)
+    script.run(2 * lanTiming.sessionTimeoutMs)
+    script.check(sessions() === before, 'the others keep their sessions')
+  },
+}
 
 export const forgottenFlows: readonly Scenario[] = (
   ['a learner', 'a follower', 'the leader', 'all peers'] as const
@@ -232,8 +311,8 @@ export const blockedDatagrams: Scenario = {
   },
 }
 
-function replicas(begin: Begin, kind: 'host' | 'external'): Script {
-  const script = replicasOf(begin, lanTiming, 15, { kind, linkBreakMs })
+function replicas(begin: Begin, kind: 'host' | 'external', size = 15): Script {
+  const script = replicasOf(begin, lanTiming, size, { kind, linkBreakMs })
   countTraffic(script)
   awaitSessions(script)
   script.run(8_000)
