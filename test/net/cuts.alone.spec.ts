@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { transport } from '@quorate/test-support/each-transport'
 import { monotonicMs } from '@quorate/test-support/monotonic'
 import { bytes } from '@quorate/test-support/peers'
 import { leaderAmong, type PeerProcess } from '@quorate/test-support/processes/peer-process'
@@ -6,6 +8,7 @@ import { until, within } from '@quorate/test-support/until'
 import {
   cutDeathMs,
   deathKnown,
+  eventOf,
   Hosts,
   healedMs,
   leaderKnown,
@@ -55,6 +58,27 @@ describe('hosts that are cut off', function () {
     await hosts.equalReplicas(hosts.peers)
     noneDead(hosts.peers, healed)
   })
+
+  // A worker thread cannot use QUIC.
+  for (const hasWorkers of transport === 'tcp' ? [false, true] : [false]) {
+    it(`all for 2 s${hasWorkers ? ', with worker threads' : ''}: each keeps its session, and writes again`, async () => {
+      const [outageMs, sessionTimeoutMs] = [2_000, 5_000]
+      hosts = await Hosts.found(3, { hasWorkers })
+      const { lan, peers } = hosts
+      const since = monotonicMs()
+      lan.silence(lan.numbers, outageMs)
+      await leaderLost(peers, since)
+      for (const peer of peers) await hosts.write(peer, [])
+      report('all have written after the outage', [monotonicMs() - since - outageMs], 3_000)
+      // After this, only a renewal since the outage can have kept a session.
+      await sleep(Math.max(0, since + outageMs + sessionTimeoutMs - monotonicMs()))
+      await hosts.together()
+      for (const peer of peers) {
+        const expiry = eventOf(peer, since, ({ type }) => type === 'session:expire')
+        assert.equal(expiry, undefined, peer.name)
+      }
+    })
+  }
 
   it("the leader's outbound packets are dropped: it steps down and another peer leads", async () => {
     hosts = await Hosts.found(5)

@@ -55,6 +55,7 @@ export const joinedMs = 5_000
 
 interface HostsOptions extends LanOptions {
   readonly hasLifelines?: boolean
+  readonly hasWorkers?: boolean
 }
 
 export class Hosts {
@@ -63,12 +64,14 @@ export class Hosts {
   readonly #cluster = uniqueCluster('hosts')
   readonly #isOneNetwork: boolean
   readonly #hasLifelines: boolean
+  readonly #hasWorkers: boolean
   #written = 0
 
   constructor(size: number, options: HostsOptions = {}) {
     this.lan = new Lan(size, options)
     this.#isOneNetwork = options.isOneNetwork ?? true
     this.#hasLifelines = options.hasLifelines ?? false
+    this.#hasWorkers = options.hasWorkers ?? false
   }
 
   /**
@@ -165,6 +168,7 @@ export class Hosts {
       cluster: this.#cluster,
       secret,
       ...(this.#hasLifelines && { crashEvidence: 'lifelines' }),
+      ...(this.#hasWorkers && { worker: true }),
       ...(expect === undefined ? {} : { bootstrap: { expect } }),
       ...options,
     }

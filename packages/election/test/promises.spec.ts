@@ -76,6 +76,23 @@ describe('the promise of a voter whose timing differs from the leader’s', () =
     })
   }
 
+  it('is not blamed on overload if the leader asks for it as a precaution', () => {
+    const leader = voter(0)
+    const effects: ElectionEffect[] = []
+    const step = (input) => {
+      effects.push(...leader.step(input, 0))
+      for (const { token } of writes(effects)) leader.step({ type: 'persisted', token }, 0)
+    }
+    step({ type: 'connected', peer: 'a' })
+    step({ type: 'overload', electionTimeoutMs: 1_000, expectsStalls: true })
+    for (const type of ['pre-vote', 'vote'])
+      step({ type: 'message', from: 'a', message: { type, term: 1, granted: true } })
+    assert.deepEqual(
+      effects.filter(({ type }) => type === 'election-timeout'),
+      [{ type: 'election-timeout', ms: 1_000, isOverloaded: false }],
+    )
+  })
+
   it('is stored before it is acknowledged, and survives a restart', () => {
     const election = voter(0)
     const [first] = writes(heartbeat(election, 1, 120))
