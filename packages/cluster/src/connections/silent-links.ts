@@ -28,11 +28,14 @@ import {
 } from '@quorate/kernel'
 import { lateMs, recoveryMs } from '../silence/thresholds.ts'
 
-/** Shares of a check's period. */
+/** Shares of the safety period. */
 const redialShare = 0.4
 const copiesShare = 0.9
 const linkedCopiesShare = 3
 const repeatShare = 3
+
+/** Short sessions must end sooner without a link. */
+const shortCopiesShare = 0.7
 
 /** The share of the session timeout after which a link without copies is redialled. */
 const uncopiedShare = 0.3
@@ -65,7 +68,6 @@ export interface SilentLinksOptions {
 /** A link whose ping is unanswered. */
 interface Check {
   readonly since: Instant
-  readonly periodMs: number
   /** Whether this peer has missed an answer itself, and was not only asked for copies. */
   isOwn: boolean
   /** How long the link had been silent when the check began. */
@@ -94,8 +96,6 @@ export class SilentLinks {
   /** When a voter last answered a ping, which shows that TCP passes in both directions. */
   #answeredAt: Instant = never
   #votersPingedAt: Instant = never
-  /** Until when packet loss is assumed, because a silent link has recovered. */
-  #lossyUntil: Instant = never
 
   constructor(options: SilentLinksOptions) {
     this.#options = options
@@ -131,10 +131,16 @@ export class SilentLinks {
   }
 
   #begin(peer: PeerId, now: Instant, silentMs: number, isOwn: boolean): void {
-    const periodMs = this.#periodMs(now < this.#lossyUntil)
-    const times = { since: now, silentMs, periodMs, dueAt: now + this.#intervalMs, intervals: 0 }
-    const heard = { hasCopies: false, heardSince: undefined, isHeard: false, heardMs: 0 }
-    this.#checks.set(peer, { isOwn, phase: 'waiting', isAtFault: false, ...times, ...heard })
+    const silence = {
+      silentMs,
+      hasCopies: false,
+      isAtFault: false,
+      heardSince: undefined,
+      isHeard: false,
+      heardMs: 0,
+    }
+    const dueAt = now + this.#intervalMs
+    this.#checks.set(peer, { since: now, isOwn, phase: 'waiting', dueAt, intervals: 0, ...silence })
     this.#options.ping(peer, 'link')
     this.#options.ping(peer, 'copy')
   }
@@ -221,7 +227,6 @@ export class SilentLinks {
     // A peer that is only slow answers on both paths at once, and copies would slow it further.
     const leadMs = now - (check.heardSince ?? now)
     if (!check.hasCopies || leadMs < lateMs(timing) + doubtMs(peer, now)) return
-    this.#lossyUntil = now + this.#periodMs(true)
     this.#recovered.set(peer, now + recoveryMs(timing))
     forgetOldest(this.#recovered, maxPeers)
   }
@@ -249,24 +254,28 @@ export class SilentLinks {
     return first
   }
 
-  /** Packet loss stalls links for longer than short sessions last. Long ones must not delay large writes. */
-  #periodMs(isLossy = false): number {
+  /** Long sessions must not make large writes wait longer. */
+  get #periodMs(): number {
     const { timing } = this.#options
-    const ms = isLossy ? safetyPeriodOf(timing) : timing.sessionTimeoutMs
-    return Math.min(ms, Math.max(5_000, 100 * timing.heartbeatMs))
+    return Math.min(safetyPeriodOf(timing), Math.max(5_000, 100 * timing.heartbeatMs))
   }
 
   get #intervalMs(): number {
-    return Math.max(this.#periodMs() / 20, lateMs(this.#options.timing))
+    const { timing } = this.#options
+    return Math.max(Math.min(timing.sessionTimeoutMs, this.#periodMs) / 20, lateMs(timing))
   }
 
   /** An outage does not count, so the time starts again with the first datagram. */
-  #copiesUntil({ since, heardSince = since, silentMs, periodMs }: Check): Instant {
+  #copiesUntil({ since, heardSince = since, silentMs }: Check): Instant {
+    const { timing } = this.#options
+    const share = timing.sessionTimeoutMs < this.#periodMs ? shortCopiesShare : copiesShare
     // A peer without a link must lose its session within two timeouts, however late that is noticed.
-    const spentMs = Math.min(silentMs, periodMs / 4) + lateMs(this.#options.timing)
-    const unlinkedMs = Math.min(copiesShare * periodMs, periodMs - spentMs)
-    const answeredMs = this.#answeredAt - heardSince
-    const linkedMs = Math.min(answeredMs + unlinkedMs, linkedCopiesShare * periodMs)
+    const spentMs = Math.min(silentMs, this.#periodMs / 4) + lateMs(timing)
+    const unlinkedMs = Math.min(share * this.#periodMs, this.#periodMs - spentMs)
+    const linkedMs = Math.min(
+      this.#answeredAt - heardSince + unlinkedMs,
+      linkedCopiesShare * this.#periodMs,
+    )
     return heardSince + Math.max(unlinkedMs, linkedMs)
   }
 
@@ -307,9 +316,9 @@ export class SilentLinks {
   }
 
   /** Their answers let the copies go on. Most links recover before that matters. */
-  #pingVoters({ heardSince, periodMs }: Check, now: Instant): void {
+  #pingVoters({ heardSince }: Check, now: Instant): void {
     const { voters, isOpen, ping } = this.#options
-    if (now - (heardSince ?? now) < (redialShare * periodMs) / 2) return
+    if (now - (heardSince ?? now) < (redialShare * this.#periodMs) / 2) return
     if (now < this.#votersPingedAt + (pingIntervals / 2) * this.#intervalMs) return
     this.#votersPingedAt = now
     for (const voter of voters()) if (isOpen(voter) && !this.#checks.has(voter)) ping(voter, 'link')
@@ -317,15 +326,15 @@ export class SilentLinks {
 
   /** Without copies a session does wait for the link, and an outage has left it no time. */
   #patienceMs(peer: PeerId, check: Check, isOver: boolean): number {
-    const { takesCopies, isRelayed } = this.#options
-    const { since, heardSince = since, hasCopies, phase, periodMs } = check
+    const { timing, takesCopies, isRelayed } = this.#options
+    const { since, heardSince = since, hasCopies, phase } = check
     // Only copies show whether the link back is at fault. Without them, about a minute passes.
-    if (phase === 'redialled' && (isOver || !hasCopies)) return repeatShare * this.#periodMs(true)
+    if (phase === 'redialled' && (isOver || !hasCopies)) return repeatShare * this.#periodMs
     // Nothing waits for the link, and a redial would drop the application's messages in it.
-    if (isRelayed(peer)) return this.#periodMs(true)
-    if (hasCopies) return redialShare * periodMs
+    if (isRelayed(peer)) return this.#periodMs
+    if (hasCopies) return redialShare * this.#periodMs
     const wasOutage = heardSince - since >= 2 * this.#intervalMs
-    if (!wasOutage) return uncopiedShare * this.#periodMs()
+    if (!wasOutage) return uncopiedShare * Math.min(timing.sessionTimeoutMs, this.#periodMs)
     // The peer sends a copy in each interval.
     return takesCopies(peer) ? 3 * this.#intervalMs : 0
   }

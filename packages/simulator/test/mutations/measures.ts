@@ -175,20 +175,6 @@ export const measures = [
     scenario: silent.holderWithoutLinks[1],
   },
   {
-    name: 'copies end sooner with short sessions',
-    file: silentLinks,
-    find: 'now < this.#lossyUntil',
-    replace: 'true',
-    scenario: outages.blockedLinks[0],
-  },
-  {
-    name: 'copies go on for longer under packet loss',
-    file: silentLinks,
-    find: 'now < this.#lossyUntil',
-    replace: 'false',
-    scenario: outages.repeatedStalls,
-  },
-  {
     name: 'copies go on while another link works',
     file: silentLinks,
     find: 'this.#answeredAt = now',

@@ -2,7 +2,14 @@
  * A short outage, or a firewall that forgets its flows, costs no session and few handshakes (V1).
  * Guards the table in cluster/src/silence, `SilentLinks` in cluster/src/connections, and membership's `Isolation`.
  */
-import { datacenterTiming, economyTiming, lanTiming, localTiming, wanTiming } from '@quorate/kernel'
+import {
+  datacenterTiming,
+  economyTiming,
+  lanTiming,
+  localTiming,
+  safetyPeriodOf,
+  wanTiming,
+} from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import { coldFailover } from '../../world/processor.ts'
 import { readParts, stateComponent } from '../frame-reader.ts'
@@ -95,8 +102,9 @@ export const publishedOutages: readonly Scenario[] = published.map(([name, timin
   },
 }))
 
+/** That is two session timeouts, except for short sessions, which must outlast TCP's retransmissions. */
 export const blockedLinks: readonly Scenario[] = published.map(([name, timing]) => ({
-  name: `blocked TCP costs a holder with ${name} its lock within two session timeouts`,
+  name: `blocked TCP costs a holder with ${name} its lock within a safety period and a session timeout`,
   run: (begin) => {
     for (const role of ['leader', 'follower', 'learner'] as const) {
       const { script, learners } = grow(begin, 4, 3, { timing, linkBreakMs })
@@ -110,26 +118,14 @@ export const blockedLinks: readonly Scenario[] = published.map(([name, timing]) 
         script.stallLinks(peer, holder)
       }
       const isFree = () => !has(script, witness as SimulatedPeer, '/e/lock')
-      script.until(`the ${role}'s lock is free`, isFree, 2 * timing.sessionTimeoutMs)
+      script.until(
+        `the ${role}'s lock is free`,
+        isFree,
+        safetyPeriodOf(timing) + timing.sessionTimeoutMs,
+      )
     }
   },
 }))
-
-/** Packet loss stalls links again and again. The simulator loses only datagrams, so this stalls them itself. */
-export const repeatedStalls: Scenario = {
-  name: 'sessions of 1 s outlast a long stall of all links that follows a short one',
-  run: (begin) => {
-    const { script } = grow(begin, 3, 3, { timing: datacenterTiming, linkBreakMs })
-    checkSessionsOutlast(script, () => {
-      for (const stallMs of [400, 3_000]) {
-        for (const from of script.peers) for (const to of script.peers) script.stallLinks(from, to)
-        script.run(stallMs)
-        script.heal()
-        script.run(1_000)
-      }
-    })
-  },
-}
 
 export const leaderOnlySends: Scenario = {
   name: 'a leader that can only send is replaced within a second, and the others keep their sessions',
