@@ -30,7 +30,7 @@ export class Silence implements Component {
   get state(): PeerState {
     const { membership, load } = this.#parts
     if (membership.isolation.isCutOff) return 'cutOff'
-    const isSlow = membership.loadFactor(this.now) > 1
+    const isSlow = load.isOverloaded
     const isBusy = isSlow && load.hasUrgentWork
     if (this.now >= this.recoversAt) return isBusy ? 'busy' : isSlow ? 'slow' : 'healthy'
     // One member's link may stall again and again, and that leaves no backlog.

@@ -22,10 +22,14 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
     id,
     timing,
     election: facts.election,
-    load: facts.load,
+    load: {
+      ...facts.load,
+      get isOverloaded() {
+        return facts.loadFactor > 1
+      },
+    },
     membership: {
       isolation: facts.isolation,
-      loadFactor: () => facts.loadFactor,
       isOverloaded: () => facts.isOverloaded,
     },
     state: facts.state,

@@ -150,8 +150,8 @@ export const measures = [
   {
     name: 'the census waits for the network',
     file: 'cluster/src/auto/starter.ts',
-    find: 'if (this.#awaitsNetwork())',
-    replace: 'if (false)',
+    find: 'this.#awaitsElection() ||',
+    replace: '',
     scenario: outages.shortOutageOnHost,
   },
   {
