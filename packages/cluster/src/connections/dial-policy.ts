@@ -4,6 +4,7 @@
  */
 import type { PeerId } from '@quorate/kernel'
 import type { Load } from '../load/load.ts'
+import { supports } from '../members/feature-support.ts'
 import type { BaseParts } from '../routing/base-parts.ts'
 import type { Silence } from '../silence/silence.ts'
 import type { Urgency } from '../silence/table.ts'
@@ -41,6 +42,10 @@ export function ofWanted(
   // A dial to a host that is gone costs no handshake, but would hold up the others.
   if (membership.get(peer)?.status === 'dead' || hasEnded) return 'urgent'
   if (leader === id) return 'needed'
-  const isInvited = localStatus.clusterId !== undefined && silence.now < load.sparesFrom && isUnmet
-  return leader === undefined && !isVoter && !isInvited ? 'needed' : 'spare'
+  if (leader !== undefined || isVoter) return 'spare'
+  // Invitations came with the same release as this feature.
+  const invites =
+    localStatus.clusterId !== undefined && supports(membership.get(peer), 'token-scale')
+  const awaitsInvitation = invites && isUnmet && silence.now < load.sparesFrom
+  return awaitsInvitation ? 'spare' : 'needed'
 }

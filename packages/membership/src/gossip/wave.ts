@@ -2,7 +2,7 @@
  * Tells whether many members are starting together, as after a power cut. Such members answer late, and
  * gossip of every record would make them later.
  *
- * Only joins begin a wave, so members that keep changing their metadata cause none. The joiners change
+ * Only new addresses begin a wave, so members that keep changing their metadata cause none. The joiners change
  * their records as they find their place, and for a limited time each change resumes the wave.
  */
 import {

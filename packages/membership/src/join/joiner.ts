@@ -65,13 +65,13 @@ export class JoinManager {
     this.#unverified = new UnverifiedPeers(pace)
   }
 
-  /** Adds an address proposed by discovery. Returns whether it is new. */
+  /** Adds an address proposed by discovery. Returns whether it is new, and this peer has no view yet. */
   discover(address: Address, now: Instant): boolean {
     if (this.knows(address)) return false
     const { view, pace } = this.#options
     // A peer that knows other members will probably learn of the new one through gossip first.
     const waitMs = view.table.liveOthers === 0 ? 0 : pace.joinRetryMs
-    return this.#seeds.discover(address, this.#drawSequence(), now + waitMs)
+    return this.#seeds.discover(address, this.#drawSequence(), now + waitMs) && !this.#hasView
   }
 
   /** Whether a join to this address would find nothing new. */

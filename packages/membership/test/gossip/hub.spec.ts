@@ -89,6 +89,20 @@ describe('a wave of joins', () => {
     assert.equal(batches, 0)
   })
 
+  it('does not change a small group with a long list of dead seeds', () => {
+    const network = Network.joined(3)
+    const [first] = network.up
+    let batches = 0
+    network.intercept = (_from, _to, bytes) => {
+      if (decode(bytes).message.type === 'sync') batches++
+      return false
+    }
+    for (let n = 0; n < 100; n++) first.input({ type: 'discovered', address: `10.0.0.${n}:7400` })
+    first.input({ type: 'tags', tags })
+    assert.ok(network.runUntil(haveTags(network.up, [first]), 100) !== undefined)
+    assert.equal(batches, 0)
+  })
+
   const crowd = Array.from({ length: 20 }, (_, n) => update(member(n + 1)))
   const batch = { type: 'sync', sequence: 0, wantsYours: false, hub: 'm9' } as const
 

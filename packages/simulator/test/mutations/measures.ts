@@ -311,8 +311,8 @@ export const measures = [
   {
     name: 'joiners wait for their invitation',
     file: 'cluster/src/connections/dial-policy.ts',
-    find: '&& !isInvited',
-    replace: '',
+    find: 'return awaitsInvitation',
+    replace: 'return false',
     scenario: crowds.quietStart,
   },
   {
