@@ -31,7 +31,7 @@ export class Silence implements Component {
     const { membership, load } = this.#parts
     if (membership.isolation.isCutOff) return 'cutOff'
     const isSlow = load.isOverloaded
-    const isBusy = isSlow && load.hasUrgentWork
+    const isBusy = load.isJoining || (isSlow && load.hasUrgentWork)
     if (this.now >= this.recoversAt) return isBusy ? 'busy' : isSlow ? 'slow' : 'healthy'
     // One member's link may stall again and again, and that leaves no backlog.
     return isBusy || (isSlow && this.isInOutage) ? 'backlogged' : 'recovering'
