@@ -22,12 +22,7 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
     id,
     timing,
     election: facts.election,
-    load: {
-      ...facts.load,
-      get isOverloaded() {
-        return facts.loadFactor > 1
-      },
-    },
+    load: Object.defineProperty(facts.load, 'isOverloaded', { get: () => facts.loadFactor > 1 }),
     membership: {
       isolation: facts.isolation,
       isOverloaded: () => facts.isOverloaded,

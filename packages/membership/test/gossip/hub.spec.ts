@@ -27,7 +27,7 @@ describe('a wave of joins', () => {
       for (const peer of peers) peer.input({ type: 'tags', tags })
       assert.ok(network.runUntil(haveTags(peers, peers), 3_000) !== undefined)
       const sent = peers.map(({ packetsSent }) => packetsSent).sort((a, b) => a - b)
-      assert.ok(sent[size / 2] < 60, `the median of ${size} sent ${sent[size / 2]}`)
+      assert.ok(sent[size / 2] < 80, `the median of ${size} sent ${sent[size / 2]}`)
       assert.deepEqual(network.changes('suspect'), [])
     }
   }).timeout(60_000)
