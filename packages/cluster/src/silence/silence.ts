@@ -61,14 +61,17 @@ export class Silence implements Component {
 
   /** Tells the election of overload. A session must outlast more than two election timeouts. */
   begin(now: Instant): void {
-    const { membership, election, state, timing, context } = this.#parts
+    const { membership, election, state, load, localStatus, timing, context } = this.#parts
     this.now = now
     const longMs = Math.min(timing.sessionTimeoutMs / 3, maxElectionTimeoutMs)
     // Membership misses the short stalls that fall between its timers.
     const isOverloaded = membership.isOverloaded(now) || election.isStalledByWork(now)
     const canGrow = longMs > timing.electionTimeoutMs
     // A new process compiles the code of a term as it runs it. Under overload, that outlasts a lease.
-    if (isOverloaded && state.session === undefined) this.#stallsUntil = now + expectedStallsMs
+    const isCold = isOverloaded && state.session === undefined
+    // So do the handshakes with a crowd of learners.
+    const isInviting = load.isOverloaded && localStatus.invited.length > 0
+    if (isCold || isInviting) this.#stallsUntil = now + expectedStallsMs
     const expectsStalls = canGrow && now < this.#stallsUntil
     const isNeeded = isOverloaded || expectsStalls || this.state === 'backlogged'
     const electionTimeoutMs = isNeeded && canGrow ? longMs : undefined

@@ -13,6 +13,7 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
     election: { leader: 'b', leaderLease: undefined },
     load: { isLarge: false, hasUrgentWork: false },
     loadFactor: 1,
+    localStatus: { invited: [] },
     isOverloaded: false,
     state: { configuration: { voters }, session: {} },
     ...given,
@@ -28,6 +29,7 @@ function peerWith({ id = 'a', timing = lanTiming, ...given } = {}) {
       isOverloaded: () => facts.isOverloaded,
     },
     state: facts.state,
+    localStatus: facts.localStatus,
     context: { to: (_, input) => inputs.push(input) },
   })
   const silence = new Silence(parts)
