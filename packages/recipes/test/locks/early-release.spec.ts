@@ -1,9 +1,9 @@
 /** A release counts before it commits. The disks are slow, so that a wait for a commit shows. */
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
 import type { Peer } from '@quorate/peer'
-import { leaderElection, lock, readWriteLock, semaphore } from '@quorate/recipes'
+import { barrier, doubleBarrier, leaderElection, lock, readWriteLock, semaphore, services, shards } from '@quorate/recipes'
 import { MessageRules } from '@quorate/simulator'
-import { makeEntry } from '../../src/ephemeral/entry.ts'
 import { settled } from '../support/calls.ts'
 import { SimulatedCluster } from '../support/cluster.ts'
 
@@ -112,17 +112,92 @@ describe('an early release', function () {
       }
     })
 
-    it('does not apply to forceRelease, or to the keys of other recipes', async () => {
+    it('does not apply to forceRelease', async () => {
       const { waiting } = await contend(plain)
       void plain(first).forceRelease()
       assert.ok((await msOf(waiting)) >= syncMs)
-      await cluster.run(5 * syncMs)
-      const member = { folder: '/recipes/services/a', kind: 'instance', data: {} }
-      const entry = await done(makeEntry(first, member, undefined))
-      await cluster.run(5 * syncMs)
-      const ms = await msOf(entry.release())
-      assert.ok(ms >= syncMs && ms < syncMs + 8, `${ms} ms`)
     })
+
+    /** Each begins to hold something, and returns the call that ends it. */
+    const otherRecipes = {
+      services: async () => {
+        const announcement = await services(first, 'a').announce({})
+        return () => announcement.withdraw()
+      },
+      barriers: async () => {
+        await barrier(first, 'a').open()
+        return () => barrier(first, 'a').close()
+      },
+      'double-barriers': async () => {
+        const one = doubleBarrier(first, 'a', { count: 1 })
+        await one.enter()
+        return () => one.leave()
+      },
+      shards: async () => {
+        const [owned, stop] = [Promise.withResolvers(), new AbortController()]
+        const own = ({ signal }) => {
+          owned.resolve()
+          return once(signal, 'abort')
+        }
+        const running = shards(first, 'a', { count: 1 }).run(own, { signal: stop.signal })
+        await owned.promise
+        return () => {
+          stop.abort()
+          return running.catch(() => {})
+        }
+      },
+    }
+    for (const [kind, begin] of Object.entries(otherRecipes)) {
+      it(`does not apply to ${kind}, which await their commit and do not delay its sync`, async () => {
+        const end = await done(begin())
+        await cluster.run(10 * syncMs)
+        const { revision } = first.state.cursor
+        const ms = await msOf(end())
+        const writes = first.state.cursor.revision - revision
+        assert.ok(writes > 0 && ms >= syncMs && ms < writes * (syncMs + 8), `${writes} in ${ms} ms`)
+        const { entries } = await done(first.state.entries('/recipes', { recursive: true }))
+        assert.deepEqual(entries.filter(({ owner }) => owner !== undefined), [])
+        for (const { state } of peers) assert.equal(state.releases.paths.size, 0)
+      })
+    }
+
+    it('costs as much time and as many frames a holder at ten times the work, and leaves no note', async () => {
+      cluster.syncMs = 2
+      const costs = []
+      for (const holders of [60, 600]) {
+        let [frames, mostNotes] = [0, 0]
+        cluster.interfere = (frame, _from, to) => {
+          frames++
+          mostNotes = Math.max(mostNotes, ...peers.map(({ state }) => state.releases.paths.size))
+          to.deliver(frame)
+        }
+        const runs = Array.from({ length: holders }, (_, i) => plain(peers[i % 3]).run(() => {}))
+        const ms = await msOf(Promise.all(runs))
+        await cluster.run(5 * syncMs)
+        for (const { state } of peers) assert.equal(state.releases.paths.size, 0)
+        assert.ok(mostNotes > 0 && mostNotes < 64, `${mostNotes} notes`)
+        costs.push({ ms: ms / holders, frames: frames / holders })
+      }
+      const [few, many] = costs
+      assert.ok(many.ms < 1.3 * few.ms && many.frames < 1.3 * few.frames, JSON.stringify(costs))
+    })
+
+    for (const end of ['drain', 'stop']) {
+      it(`is not among the jobs that ${end}() interrupts`, async () => {
+        const isRunning = Promise.withResolvers()
+        const running = lock(first, 'b').run(({ signal }) => {
+          isRunning.resolve()
+          return once(signal, 'abort')
+        })
+        running.catch(() => {})
+        await done(isRunning.promise)
+        await done(plain(first).run(() => {}))
+        const drained = first.drain({ timeoutMs: end === 'drain' ? 0 : 60_000 })
+        if (end === 'stop') void first.stop()
+        else await once(first.jobs.drainDeadline, 'abort')
+        assert.deepEqual(await done(drained), { interrupted: ['lock "b"'], unfinished: [] })
+      })
+    }
 
     it("never shows the former holder to the observers at an election's winner", async () => {
       const election = (peer) => leaderElection(peer, 'a')

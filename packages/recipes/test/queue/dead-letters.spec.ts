@@ -45,6 +45,29 @@ describe("a worker's deadLetter", function () {
     assert.equal(calls.length, 1)
   })
 
+  for (const [limits, moved] of [
+    [{ attempts: 1 }, ['old']],
+    [{ maxCrashes: 1 }, ['old']],
+    [{ attempts: 2, maxCrashes: 2 }, []],
+  ]) {
+    it(`gets ${moved.length} replaced values after a crash, with ${JSON.stringify(limits)}`, async () => {
+      await using q = await Queues.start()
+      const { calls, handler } = manual()
+      await q.at(0).put('old', { id: 'a' })
+      q.at(1).process(handler, { ...limits, deadLetter })
+      await q.cluster.until(() => calls[0])
+      await q.at(0).put('new', { id: 'a' })
+      q.at(0).process(handler, { ...limits, deadLetter })
+      await q.cluster.crash(q.peer(1))
+      const { job, resolve } = await q.cluster.until(() => calls[1])
+      resolve()
+      await q.untilCounts({})
+      const letters = await lettersOf(q).list()
+      assert.deepEqual([job.value, letters.map(({ value }) => value)], ['new', moved])
+      for (const { origin } of letters) assert.match(`${origin.id}: ${origin.error}`, /^a: .*crashed/)
+    })
+  }
+
   const reasons = {
     'times out': [{ attempts: 1, timeoutMs: 10 }, /timeout of 10 ms/],
     'is given up by backoffMs': [{ timeoutMs: 10, backoffMs: () => false }, /timeout/],

@@ -142,6 +142,27 @@ describe('the groups of a queue', function () {
     })
   }
 
+  it('follow only the fastest rate if the workers differ, and the other once that is gone', async () => {
+    await using q = await Queues.start()
+    const starts = []
+    const start = (i, rate) =>
+      q.at(i).process(() => starts.push(q.cluster.now()), { group: { concurrency: 20, rate } })
+    const putMany = (count) =>
+      Promise.all(Array.from({ length: count }, () => q.at(0).put('a', { group: 'a' })))
+    start(0, { count: 10, perMs: 3_600_000 })
+    const fast = start(1, { count: 2, perMs: 1_000 })
+    await q.cluster.advance(1_000)
+    for (const _ of [1, 2, 3]) {
+      await putMany(8)
+      await q.cluster.advance(10_000)
+    }
+    for (let i = 2; i < 24; i++) assert.ok(starts[i] - starts[i - 2] >= 1_000, `${starts}`)
+    await Promise.all([fast.stop(), q.cluster.advance(1_000)])
+    await putMany(12)
+    await q.cluster.advance(10_000)
+    assert.equal(starts.length, 34)
+  })
+
   it('are empty if they are unknown', async () => {
     await using q = await Queues.start({ size: 1 })
     await put(q, 'a1')
