@@ -1,8 +1,12 @@
 /** Moves the items that have failed for good to another queue. */
 import { newItem } from './puts.ts'
 import type { Queue } from './queue.ts'
-import type { Queues } from './queues.ts'
 import { bytesOfItem, type Item } from './records.ts'
+
+interface Queues {
+  open: (path: string) => Queue
+  close: (queue: Queue) => void
+}
 
 /**
  * Moves those of these items that have failed to the queue at `path`. A put only changes its

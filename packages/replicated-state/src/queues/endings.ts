@@ -38,7 +38,7 @@ export function applyEnding(queue: Queue, ending: Ending, reporter: Reporter): Q
     const isNoted = ending.type === 'complete' || (item.at !== undefined && item.attempts === 1)
     if (isNoted) noteAttempt(queue, item, { ...ending, outcome, error: undefined }, fits)
     end(queue, item, undefined)
-  } else if (ending.type === 'release') release(queue, item, fits, ending)
+  } else if (ending.type === 'release') release(queue, item, reporter, ending)
   else if (ending.type === 'postpone') postpone(queue, item, ending.dueAt)
   else if (ending.type === 'refund') {
     const attempts = item.attempts - Number(item.isCounted && !ending.keepsAttempt)
@@ -56,7 +56,8 @@ export function applyEnding(queue: Queue, ending: Ending, reporter: Reporter): Q
       const position = keepsPlace ? item.position : failure.position
       end(queue, item, { ...failure, state: 'delayed', time: ending.dueAt, position, keepsPlace })
     }
-    if (ending.type === 'fail' && item.successor !== undefined) reporter.onReplaced(failure)
+    const isForGood = ending.type === 'fail' || (isCrash && item.deadLetter !== undefined)
+    if (isForGood && item.successor !== undefined) reporter.onReplaced(failure)
   }
   return 'done'
 }
@@ -65,7 +66,7 @@ export function applyEnding(queue: Queue, ending: Ending, reporter: Reporter): Q
 export function release(
   queue: Queue,
   item: Item,
-  fits: Fits,
+  { fits, onReplaced }: Pick<Reporter, 'fits' | 'onReplaced'>,
   ending?: Ending & { type: 'release' },
 ): void {
   if (item.isCancelled) return end(queue, item, undefined)
@@ -79,6 +80,7 @@ export function release(
   if (!item.isCounted) return end(queue, item, waiting)
   const error = `the worker crashed, stopped or lost its session during attempt ${item.attempts}`
   end(queue, item, { ...waiting, crashes: item.crashes + 1, suspicion: item.suspicion + 1, error })
+  if (item.deadLetter !== undefined && item.successor !== undefined) onReplaced({ ...item, error })
 }
 
 function postpone(queue: Queue, item: Item, dueAt: number): void {
@@ -114,6 +116,7 @@ const unheld = {
   isCounted: false,
   isStarting: false,
   isStartingInTotal: false,
+  deadLetter: undefined,
   successor: undefined,
 }
 

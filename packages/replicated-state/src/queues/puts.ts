@@ -250,6 +250,7 @@ export function newItem(put: Omit<Put, 'ifExists'>, position: number): Item {
     isStartingInTotal: false,
     isPostponed: false,
     isCancelled: false,
+    deadLetter: undefined,
     origin: undefined,
     successor: undefined,
   }

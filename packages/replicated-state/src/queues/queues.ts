@@ -10,6 +10,7 @@
  * - A full store can be drained, because only a put, a schedule and a pause need space.
  */
 import type { LogTime } from '../log/entry.ts'
+import { addLetter } from './dead-letters.ts'
 import { release } from './endings.ts'
 import { maxQueueBatch } from './operation.ts'
 import { replaced } from './puts.ts'
@@ -114,12 +115,16 @@ export class Queues implements Iterable<Queue> {
       const isAbandoned = !queue.hasData && queue.consumers.size === 0
       // This entry has no log time of its own, so it must stamp no start.
       if (isAbandoned && queue.groups.wakeAt !== 0) queue.expireStarts(time)
+      const failures: Item[] = []
+      const onReplaced = (failure: Item) => failures.push(failure)
       for (const [key, consumer] of ended) {
         // Sort, because a set restored from a snapshot has a different insertion order.
         for (const number of [...(queue.held.get(key) ?? [])].sort((a, b) => a - b))
-          release(queue, queue.items.get(number) as Item, fitsOf(queue.path))
+          release(queue, queue.items.get(number) as Item, { fits: fitsOf(queue.path), onReplaced })
         queue.setConsumer({ ...consumer, concurrency: 0 })
       }
+      for (const failure of failures.sort((a, b) => a.number - b.number))
+        addLetter(this, queue, failure.deadLetter as string, failure)
       if (isAbandoned || ended.length > 0) this.close(queue)
     }
   }

@@ -87,6 +87,8 @@ export interface Item extends Content {
   readonly isPostponed: boolean
   /** Whether it stays active only to keep its slot and its id busy, until its attempt ends. */
   readonly isCancelled: boolean
+  /** The worker's dead-letter queue, if a crash of the active attempt would fail the item for good. */
+  readonly deadLetter: string | undefined
   readonly origin: Origin | undefined
   readonly successor: Successor | undefined
 }

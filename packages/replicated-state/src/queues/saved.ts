@@ -25,7 +25,7 @@ export function savedQueueOf(queue: Queue): SavedQueue {
       const schedule = queue.schedules.get(item.id ?? '')
       if (schedule !== undefined) released.setSchedule(schedule.id, { ...schedule })
       released.change(undefined, copy)
-      release(released, copy, () => true)
+      release(released, copy, { fits: () => true, onReplaced: () => {} })
     }
   }
   for (const item of released.items.values()) items.push(item)

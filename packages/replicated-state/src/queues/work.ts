@@ -55,7 +55,7 @@ export function work(queue: Queue, action: WorkAction, context: WorkContext): Qu
   const outcome = { codes, claimed: [], dropped: [] }
   if (consumer === undefined) return outcome
   if (claim !== undefined && !queue.isPaused)
-    claimItems(queue, claim, { holder, now, revision }, outcome)
+    claimItems(queue, claim, { holder, now, revision, deadLetter: action.deadLetter }, outcome)
   if (outcome.claimed.length > 0) consumer = { ...consumer, turn: queue.nextNumber() }
   queue.setConsumer(consumer)
   return outcome
@@ -127,6 +127,7 @@ interface Claimant {
   readonly holder: string
   readonly now: number
   readonly revision: number
+  readonly deadLetter: string | undefined
 }
 
 function claimItems(
@@ -174,10 +175,13 @@ function exhaustionOf(
   return error === undefined ? limit : `${error}; ${limit}`
 }
 
-function start(queue: Queue, item: Item, claim: Claim, { holder, now, revision }: Claimant): void {
+function start(queue: Queue, item: Item, claim: Claim, claimant: Claimant): void {
+  const { holder, now, revision, deadLetter } = claimant
   const group = queue.groups.get(item.group) as Group
   const { limits } = claim
   const isCounted = limits !== undefined
+  const isLast =
+    limits && (item.attempts + 1 >= limits.attempts || item.crashes + 1 >= limits.maxCrashes)
   group.turn = queue.nextNumber()
   // A start without a rate does not count, or a busy group would keep a dropped rate for ever.
   const isStarting = group.name !== undefined && claim.rate !== undefined
@@ -200,5 +204,6 @@ function start(queue: Queue, item: Item, claim: Claim, { holder, now, revision }
     isCounted,
     isStarting,
     isStartingInTotal: totalRate !== undefined,
+    deadLetter: isLast ? deadLetter : undefined,
   })
 }

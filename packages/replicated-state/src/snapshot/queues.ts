@@ -91,7 +91,8 @@ export class QueueReader {
 }
 
 function readItem(wire: WireItem, next: WireItem | undefined, queue: Queue): boolean {
-  const { id, group, number, position, takes, suspicion, claim, holder } = wire
+  const { id, group, number, position, takes, suspicion, claim, holder, deadLetter } = wire
+  if (deadLetter !== undefined && pathProblem(deadLetter, maxLongPathBytes)) return false
   const state = itemStates[wire.kind]
   if (state === undefined || ![number, position, takes, suspicion, claim].every(isNumber))
     return false
@@ -134,6 +135,7 @@ function readItem(wire: WireItem, next: WireItem | undefined, queue: Queue): boo
     isStartingInTotal: wire.isStartingInTotal,
     isPostponed: wire.isPostponed,
     isCancelled: wire.isCancelled,
+    deadLetter,
     origin: readOrigin(wire),
     successor,
   }

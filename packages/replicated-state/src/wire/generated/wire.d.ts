@@ -788,6 +788,7 @@ export interface QueueItem {
     isPostponed: boolean;
     isCancelled: boolean;
     origin?: QueueOrigin;
+    deadLetter?: string;
 }
 export declare namespace QueueItem {
     const codec: () => Codec<QueueItem, Partial<QueueItem>>;

@@ -5665,6 +5665,10 @@ export var QueueItem;
                     w.uint32(234);
                     QueueOrigin.codec().encode(obj.origin, w);
                 }
+                if (obj.deadLetter != null) {
+                    w.uint32(242);
+                    w.string(obj.deadLetter);
+                }
                 if (opts.lengthDelimited !== false) {
                     w.ldelim();
                 }
@@ -5814,6 +5818,10 @@ export var QueueItem;
                             obj.origin = QueueOrigin.codec().decode(reader, reader.uint32(), {
                                 limits: opts.limits?.origin
                             });
+                            break;
+                        }
+                        case 30: {
+                            obj.deadLetter = reader.string();
                             break;
                         }
                         default: {

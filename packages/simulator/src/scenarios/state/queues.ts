@@ -297,6 +297,29 @@ export const letterOfReplacedValue: Scenario = {
   },
 }
 
+export const letterOfCrashedValue: Scenario = {
+  name: 'a queue moves a value whose last attempt crashes while its replacement waits',
+  run: (begin) => {
+    const script = begin({ keepEntries: 10 })
+    const [worker] = clientsOf(script)
+    const deadLetter = '/recipes/queues/failures'
+    const limits = { attempts: 1, maxCrashes: 1 }
+    const claim = { count: 1, limits, groupConcurrency: 1, rate: undefined, admits: [] }
+    worker.put({ id: 'a' })
+    worker.work({ deadLetter, claim })
+    worker.put({ id: 'a' })
+    // The worker's peer restarts from a snapshot with the active item.
+    for (let i = 0; i < 60; i++) script.checkWrite(worker.peer)
+    script.crash(worker.peer)
+    worker.peer.start()
+    script.settle()
+    worker.put({ id: 'b' })
+    const { waiting } = script.of(worker.peer).state.replica.queues.get(deadLetter) ?? {}
+    script.check(waiting === 1, `the old value has moved: ${waiting}`)
+    script.conclude()
+  },
+}
+
 export const postponedItem: Scenario = {
   name: "a queue lets a postponed item's replacement wait in its place",
   run: (begin) => {

@@ -5,6 +5,7 @@ import {
   deadLetters,
   groupInOrder,
   lateEnding,
+  letterOfCrashedValue,
   letterOfReplacedValue,
   pausedQueue,
   postponedItem,
@@ -171,6 +172,12 @@ export const queueMutations: readonly Mutation[] = [
     name: 'a value that fails for good beside its replacement gets no dead letter',
     edits: edit('endings', 'reporter.onReplaced(failure)', 'void failure'),
     scenario: letterOfReplacedValue,
+  },
+  {
+    invariant: 'Q4',
+    name: 'a value that crashes for good beside its replacement gets no dead letter',
+    edits: edit('work', 'isLast ? deadLetter', 'false ? deadLetter'),
+    scenario: letterOfCrashedValue,
   },
   {
     invariant: 'Q7',

@@ -107,6 +107,10 @@ function begin(
         attempts: Math.min(item.attempts, limits.attempts - 1) + 1,
         crashes: Math.min(item.crashes, limits.maxCrashes - 1),
         isCounted: true,
+        deadLetter:
+          Math.min(limits.attempts - item.attempts, limits.maxCrashes - item.crashes) > 1
+            ? undefined
+            : caller.deadLetter,
         isFresh: false,
       }
     : { takes: item.takes + 1 }

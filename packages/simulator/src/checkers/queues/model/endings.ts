@@ -9,6 +9,7 @@ export interface Caller {
   readonly consumer: string
   readonly now: number
   readonly revision: number
+  readonly deadLetter: string | undefined
   readonly fits: (bytes: number) => boolean
   /** Gets the value that has failed for good beside a later put of its id. */
   readonly onReplaced: (failed: Item) => void
@@ -29,7 +30,7 @@ export function report(queue: ModelQueue, ending: Ending, caller: Caller): Queue
 export function giveBack(
   queue: ModelQueue,
   item: Item,
-  fits: Caller['fits'],
+  { fits, onReplaced }: Pick<Caller, 'fits' | 'onReplaced'>,
   isLost = false,
 ): void {
   if (item.isCancelled) return finish(queue, item, undefined)
@@ -42,6 +43,7 @@ export function giveBack(
   }
   const back: Item = { ...item, ...crash, ...notHeld, state: 'waiting' }
   finish(queue, item, hasLostSchedule(queue, item) ? undefined : back)
+  if (crash && item.successor && item.deadLetter) onReplaced({ ...item, error: crash.error })
 }
 
 /** The workload's own ids never look like generated ones. */
@@ -70,7 +72,7 @@ function reportOfHolder(queue: ModelQueue, item: Item, ending: Ending, caller: C
       finish(queue, item, undefined)
       break
     case 'release':
-      giveBack(queue, item, caller.fits)
+      giveBack(queue, item, caller)
       break
     case 'refund':
       if (item.isCounted)
@@ -86,7 +88,8 @@ function reportOfHolder(queue: ModelQueue, item: Item, ending: Ending, caller: C
         next = { ...next, ...place, state: 'delayed', time: ending.dueAt }
       }
       finish(queue, item, next)
-      if (item.successor && ending.type === 'fail') caller.onReplaced(next)
+      if (item.successor && (ending.type === 'fail' || (isCrash && item.deadLetter)))
+        caller.onReplaced(next)
     }
   }
   return 'done'

@@ -8,6 +8,7 @@ export const notHeld = {
   isStarting: false,
   isStartingInTotal: false,
   isCounted: false,
+  deadLetter: undefined,
 } as const
 
 export function untried(put: Omit<Put, 'ifExists'>, number: number): Item {

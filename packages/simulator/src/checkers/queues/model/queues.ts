@@ -5,6 +5,7 @@
 import { assert } from '@quorate/kernel'
 import type {
   Ending,
+  Item,
   QueueAction,
   QueueCode,
   QueueOutcome,
@@ -96,16 +97,20 @@ export class ModelQueues {
   }
 
   endSession(session: number, logTime: number, fits: Context['fits']): void {
-    for (const queue of this.byPath.values()) {
+    for (const [path, queue] of this.byPath) {
+      const failed: Item[] = []
+      const caller = { fits, onReplaced: (item: Item) => failed.push(item) }
       const starts = [...queue.groups.values()].flatMap((group) => group.starts)
       const isUnused = !queue.hasData && queue.consumers.size === 0
       if (isUnused && !starts.includes(undefined)) queue.passTime(logTime)
       for (const key of queue.consumers.keys()) {
         if (!key.startsWith(`${session}/`)) continue
         const held = queue.heldBy(key).sort((a, b) => a.number - b.number)
-        for (const item of held) giveBack(queue, item, fits, true)
+        for (const item of held) giveBack(queue, item, caller, true)
         queue.consumers.delete(key)
       }
+      for (const item of failed.sort((a, b) => a.number - b.number))
+        addLetter({ from: queue, to: this.at(item.deadLetter as string), path }, item)
     }
   }
 }
@@ -121,7 +126,13 @@ function consume(
   onReplaced: Caller['onReplaced'],
 ): QueueOutcome {
   const consumer = `${context.session}/${action.consumer}`
-  const caller = { ...context, consumer, now: action.now, onReplaced }
+  const caller = {
+    ...context,
+    consumer,
+    now: action.now,
+    deadLetter: action.deadLetter,
+    onReplaced,
+  }
   if (action.listing !== undefined) {
     // A consumer's turns are not modelled, because no rule of the state machine reads them.
     if (!queue.consumers.has(consumer)) queue.draw()
