@@ -1,5 +1,11 @@
 /** What a consumer tells the tools about itself. */
-import { type Consumer, type Queue, raisedRate, type Total } from '@quorate/peer/stateless'
+import {
+  type Consumer,
+  type Queue,
+  type Rate,
+  raisedRate,
+  type Total,
+} from '@quorate/peer/stateless'
 import type { RecipePeer } from '../../arguments.ts'
 import { type PeerLabel, peerLabelOf, recordIn, recordOf } from '../../keys/json.ts'
 
@@ -9,6 +15,8 @@ export interface About {
   readonly isWorker: boolean
   readonly timeoutMs: number | undefined
   readonly groupConcurrency: number
+  /** That of each group. */
+  readonly rate?: Rate | undefined
   readonly total?: Total | undefined
   /** True for a scheduler whose retries go on when the next occurrence is due. */
   readonly keepsRetrying?: boolean | undefined
@@ -25,13 +33,14 @@ const decoded = new WeakMap<Consumer, About>()
 export function aboutOf(consumer: Consumer): About {
   let about = decoded.get(consumer)
   if (about !== undefined) return about
-  const { peer, isWorker, timeoutMs, groupConcurrency, total, keepsRetrying } =
+  const { peer, isWorker, timeoutMs, groupConcurrency, rate, total, keepsRetrying } =
     recordIn(Buffer.from(consumer.about)) ?? {}
   about = {
     peer: peerLabelOf(peer),
     isWorker: isWorker === true,
     timeoutMs: typeof timeoutMs === 'number' ? timeoutMs : undefined,
     groupConcurrency: typeof groupConcurrency === 'number' ? groupConcurrency : 1,
+    rate: rateOf(rate),
     total: totalOf(total),
     keepsRetrying: keepsRetrying === true,
   }
@@ -40,24 +49,35 @@ export function aboutOf(consumer: Consumer): About {
 }
 
 /**
- * The limits that a worker with this total claims with. All workers with a rate take the fastest listed
- * one, because the queue counts its starts in one window. Taking turns would exceed both rates.
+ * The rate that a worker with its `own` claims with. All workers with a rate take the fastest listed
+ * one, because the queue counts the starts in one window. Taking turns would exceed both rates.
  */
-export function sharedTotal(queue: Queue | undefined, own: Total | undefined): Total | undefined {
-  if (queue === undefined || own?.rate === undefined) return own
-  let { rate } = own
+export function sharedRate(
+  queue: Queue,
+  own: Rate,
+  of: (about: About) => Rate | undefined = ({ rate }) => rate,
+): Rate {
+  let rate = own
   for (const consumer of queue.consumers.values())
-    if (consumer.concurrency > 0) rate = raisedRate(rate, aboutOf(consumer).total?.rate) ?? rate
-  return rate === own.rate ? own : { ...own, rate }
+    if (consumer.concurrency > 0) rate = raisedRate(rate, of(aboutOf(consumer))) ?? rate
+  return rate
 }
 
-function totalOf(stored: Parameters<typeof recordOf>[0]): Total | undefined {
-  const { concurrency, rate } = recordOf(stored) ?? {}
-  const { count, perMs } = recordOf(rate) ?? {}
-  const hasRate = typeof count === 'number' && typeof perMs === 'number'
-  const total = {
-    ...(typeof concurrency === 'number' && { concurrency }),
-    ...(hasRate && { rate: { count, perMs } }),
-  }
+export function sharedTotal(queue: Queue | undefined, own: Total | undefined): Total | undefined {
+  if (queue === undefined || own?.rate === undefined) return own
+  return { ...own, rate: sharedRate(queue, own.rate, ({ total }) => total?.rate) }
+}
+
+type Stored = Parameters<typeof recordOf>[0]
+
+function totalOf(stored: Stored): Total | undefined {
+  const { concurrency, rate: storedRate } = recordOf(stored) ?? {}
+  const rate = rateOf(storedRate)
+  const total = { ...(typeof concurrency === 'number' && { concurrency }), ...(rate && { rate }) }
   return Object.keys(total).length > 0 ? total : undefined
+}
+
+function rateOf(stored: Stored): Rate | undefined {
+  const { count, perMs } = recordOf(stored) ?? {}
+  return typeof count === 'number' && typeof perMs === 'number' ? { count, perMs } : undefined
 }

@@ -28,7 +28,7 @@ import { Waiter } from '../../waiting/waiter.ts'
 import { portOf, type QueueAddress } from '../address.ts'
 import { dueOccurrences } from '../schedules/due.ts'
 import { isNative, whenNative } from '../upgrade/when-native.ts'
-import { type About, encodeAbout, sharedTotal } from './about.ts'
+import { type About, encodeAbout, sharedRate, sharedTotal } from './about.ts'
 import { HeldItem } from './held-item.ts'
 import { sendListing } from './listings.ts'
 import { answer, type Receipt, type Report, takeReports, type Verdict } from './reports.ts'
@@ -313,8 +313,9 @@ export class QueueConsumer {
       if (isDue || hasMoved) share = Math.max(share, this.#turns.fairShare(queue, key, free))
     }
     count = Math.min(free, share)
+    const rate = owner.rules.rate && sharedRate(queue, owner.rules.rate)
     return {
-      claim: count > 0 ? { ...owner.rules, total, count, admits } : undefined,
+      claim: count > 0 ? { ...owner.rules, rate, total, count, admits } : undefined,
       hasTurn: true,
     }
   }

@@ -82,7 +82,7 @@ export class Worker<T> implements ConsumerOwner {
     const { peer, path, name, settings } = definition
     const { attempts, maxCrashes, groupConcurrency, rate, timeoutMs, total, deadLetter } = settings
     const { keepsRetrying } = definition.role ?? {}
-    this.about = { isWorker: true, timeoutMs, groupConcurrency, total, keepsRetrying }
+    this.about = { isWorker: true, timeoutMs, groupConcurrency, rate, total, keepsRetrying }
     this.rules = { limits: { attempts, maxCrashes }, groupConcurrency, rate, total }
     this.deadLetter = deadLetter?.path
     this.closing = stopping.signal
