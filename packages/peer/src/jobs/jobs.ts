@@ -15,7 +15,7 @@ export interface Jobs {
   readonly drainDeadline: AbortSignal
   /**
    * Registers a job, which a drain awaits. Call the result when the job has ended and cleaned up. A
-   * drain reports the job by its `description`, such as `lock "report"`.
+   * drain reports the job by its `description`, such as `lock "report"`, unless that is empty.
    */
   readonly begin: (description?: string) => () => void
   /**

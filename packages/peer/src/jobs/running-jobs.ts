@@ -186,11 +186,9 @@ export class RunningJobs implements Jobs {
     this.#isStopped = true
     this.#awaited?.resolve()
     if (!this.draining.aborted || this.#isDrained) return
-    if (this.#running.size > 0) {
-      this.#limit = undefined
-      const advice = 'await peer.drain() first, and make each job end when its signal aborts'
-      this.#warn(`the peer stopped, and cut off ${this.#named()}; ${advice}`)
-    }
+    if (this.#running.size > 0) this.#limit = undefined
+    const advice = 'await peer.drain() first, and make each job end when its signal aborts'
+    this.#warnOfJobs('the peer stopped, and cut off', advice)
     this.#finish()
   }
 
@@ -198,10 +196,10 @@ export class RunningJobs implements Jobs {
     if (this.drainDeadline.aborted) return
     this.#interrupted = this.#descriptions()
     const text = `the drain reached its deadline of ${ms} ms`
-    this.#warn(`${text}, and aborts ${this.#named()}; allow more time, or shorten the jobs`)
+    this.#warnOfJobs(`${text}, and aborts`, 'allow more time, or shorten the jobs')
     this.#after(graceMs, () => {
-      const late = `${graceMs} ms after its deadline, the drain stops waiting for ${this.#named()}`
-      this.#warn(`${late}; make each job end when its signal aborts`)
+      const late = `${graceMs} ms after its deadline, the drain stops waiting for`
+      this.#warnOfJobs(late, 'make each job end when its signal aborts')
       this.#finish()
     })
     const cause = this.draining.reason
@@ -231,12 +229,13 @@ export class RunningJobs implements Jobs {
   }
 
   #descriptions(): string[] {
-    return Array.from(this.#running, ({ description }) => description)
+    return [...this.#running].flatMap(({ description }) => description || [])
   }
 
-  #named(): string {
-    const named = this.#descriptions().slice(0, maxJobsNamed).join(', ')
-    const more = this.#running.size - maxJobsNamed
-    return more > 0 ? `${named} and ${more} more` : named
+  #warnOfJobs(text: string, advice: string): void {
+    const all = this.#descriptions()
+    const more = all.length > maxJobsNamed ? ` and ${all.length - maxJobsNamed} more` : ''
+    if (all.length > 0)
+      this.#warn(`${text} ${all.slice(0, maxJobsNamed).join(', ')}${more}; ${advice}`)
   }
 }

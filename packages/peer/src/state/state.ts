@@ -116,7 +116,7 @@ export class State {
     this.#requests = requests
     this.session = session
     this.ephemeralKeys = new EphemeralKeys(cluster, requests, session)
-    this.releases = new TicketReleases(cluster, requests)
+    this.releases = new TicketReleases(cluster, requests, this.ephemeralKeys)
     this.local = {
       get: (path) => copyOfKey(this.#cluster.state.tree.get(checkedPath(path, cluster.limits))),
       children: (path, range) => {

@@ -6,6 +6,7 @@ import { supports } from '@quorate/cluster'
 import { parentOf } from '@quorate/replicated-state'
 import type { ClusterView } from '../contract/view.ts'
 import type { Requests } from '../operations/requests.ts'
+import type { EphemeralKeys } from './ephemeral-keys.ts'
 
 export class TicketReleases {
   /** Whether the last read has shown that the leader has a release that this peer lacks. */
@@ -15,8 +16,12 @@ export class TicketReleases {
   /** By the path of a ticket or its folder. */
   readonly #listeners = new Map<string, Set<() => void>>()
   readonly #onSent = new Map<string, () => void>()
+  readonly #keys: EphemeralKeys
+  /** The last answer of `#isSupported`, and what it depends on. */
+  #support: { members: object; sessions: object; changes: number; holds: boolean } | undefined
 
-  constructor(cluster: ClusterView, requests: Requests) {
+  constructor(cluster: ClusterView, requests: Requests, keys: EphemeralKeys) {
+    this.#keys = keys
     this.#cluster = cluster
     this.#requests = requests
   }
@@ -34,7 +39,7 @@ export class TicketReleases {
     this.#onSent.set(path, onSent)
     const flag = this.#isSupported() && ({ isRelease: true } as const)
     try {
-      await this.#requests.operate({ type: 'delete', path, ...flag }, signal)
+      await this.#keys.operate({ type: 'delete', path, ...flag }, signal)
     } finally {
       this.#onSent.delete(path)
     }
@@ -73,8 +78,13 @@ export class TicketReleases {
    */
   #isSupported(): boolean {
     const { membership, state } = this.#cluster
-    for (const { id } of state.sessions.alive())
-      if (!supports(membership.get(id.peer), 'early-release')) return false
-    return true
+    const [last, members, { sessions }] = [this.#support, membership.members(), state]
+    const { changes } = sessions
+    if (last?.members === members && last.sessions === sessions && last.changes === changes)
+      return last.holds
+    const peers = Array.from(sessions.alive(), ({ id }) => membership.get(id.peer))
+    const holds = peers.every((member) => supports(member, 'early-release'))
+    this.#support = { members, sessions, changes, holds }
+    return holds
   }
 }

@@ -55,7 +55,7 @@ export function releaseKey(
   return new Promise((resolve, reject) => {
     let endJob: (() => void) | undefined
     const onSent = () => {
-      endJob = jobs.begin(`the release of ${path}`)
+      endJob = jobs.begin('')
       resolve()
     }
     void removeKey(state, path, owner, onSent)

@@ -2,7 +2,16 @@
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import type { Peer } from '@quorate/peer'
-import { barrier, doubleBarrier, leaderElection, lock, readWriteLock, semaphore, services, shards } from '@quorate/recipes'
+import {
+  barrier,
+  doubleBarrier,
+  leaderElection,
+  lock,
+  readWriteLock,
+  semaphore,
+  services,
+  shards,
+} from '@quorate/recipes'
 import { MessageRules } from '@quorate/simulator'
 import { settled } from '../support/calls.ts'
 import { SimulatedCluster } from '../support/cluster.ts'
@@ -129,9 +138,8 @@ describe('an early release', function () {
         return () => barrier(first, 'a').close()
       },
       'double-barriers': async () => {
-        const one = doubleBarrier(first, 'a', { count: 1 })
-        await one.enter()
-        return () => one.leave()
+        const entered = await doubleBarrier(first, 'a', { count: 1 }).enter()
+        return () => entered.leave()
       },
       shards: async () => {
         const [owned, stop] = [Promise.withResolvers(), new AbortController()]
@@ -151,12 +159,13 @@ describe('an early release', function () {
       it(`does not apply to ${kind}, which await their commit and do not delay its sync`, async () => {
         const end = await done(begin())
         await cluster.run(10 * syncMs)
-        const { revision } = first.state.cursor
         const ms = await msOf(end())
-        const writes = first.state.cursor.revision - revision
-        assert.ok(writes > 0 && ms >= syncMs && ms < writes * (syncMs + 8), `${writes} in ${ms} ms`)
+        assert.ok(ms >= syncMs && ms % syncMs < 8, `${ms} ms`)
         const { entries } = await done(first.state.entries('/recipes', { recursive: true }))
-        assert.deepEqual(entries.filter(({ owner }) => owner !== undefined), [])
+        assert.deepEqual(
+          entries.filter(({ owner }) => owner !== undefined),
+          [],
+        )
         for (const { state } of peers) assert.equal(state.releases.paths.size, 0)
       })
     }

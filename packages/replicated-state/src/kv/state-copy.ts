@@ -110,6 +110,13 @@ export class StateCopy {
     return epochOf(this.#configuration?.configuration ?? {})
   }
 
+  /** @internal Keeps the notes of the copy that this one replaces. Another epoch may use a path again. */
+  keepReleased({ released, epoch, configuration: former }: StateCopy): void {
+    const cluster = this.#configuration?.configuration.foundingId
+    if (epoch !== this.epoch || former?.configuration.foundingId !== cluster) return
+    for (const path of released) if (this.tree.get(path) !== undefined) this.released.add(path)
+  }
+
   /** @internal The token scale as of the last applied entry. */
   get tokenScale(): TokenScale {
     return this.#scaleOf(this.tree.revision)

@@ -346,6 +346,7 @@ export class Store {
       persistence.truncated(Math.min(log.base.index, last.index) + 1)
       log.reset(last, copy.configuration, copy.terms)
     }
+    copy.keepReleased(this.#copy)
     this.#copy = copy
     this.#sliced = undefined
     this.#isBehind = false

@@ -83,6 +83,8 @@ export class Session {
 }
 
 export class Sessions {
+  /** @internal Rises when a session opens or ends. It is not part of the state. */
+  changes = 0
   /** Alive, in the order in which they were opened. */
   readonly #alive = new Map<SessionHandle, Session>()
   readonly #byPeer = new Map<PeerId, Session>()
@@ -130,6 +132,7 @@ export class Sessions {
 
   /** The peer's earlier session must have been ended before. */
   open(session: Session): void {
+    this.changes++
     this.#alive.set(session.handle, session)
     this.#byPeer.set(session.id.peer, session)
     this.noteOpening(session.id)
@@ -142,6 +145,7 @@ export class Sessions {
   }
 
   end(session: Session): void {
+    this.changes++
     this.#alive.delete(session.handle)
     if (this.#byPeer.get(session.id.peer) === session) this.#byPeer.delete(session.id.peer)
     session.keys.clear()

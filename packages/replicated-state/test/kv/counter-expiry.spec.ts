@@ -10,7 +10,12 @@ function setUp(limits) {
   let copy = new StateCopy(undefined, limits)
   let sequence = 0
   const configure = (isOn) => {
-    const configuration = { foundingId: 'f', voters: ['a'], seats: 1, settings: Uint8Array.of(isOn) }
+    const configuration = {
+      foundingId: 'f',
+      voters: ['a'],
+      seats: 1,
+      settings: Uint8Array.of(isOn),
+    }
     copy.apply({ type: 'configuration', term: 1, configuration })
   }
   const expiryAfter = (time, operation) => {

@@ -88,6 +88,7 @@ export class Mirror {
    */
   install(copy: StateCopy): void {
     const before = [...this.#copy.leases.alive()]
+    copy.keepReleased(this.#copy)
     this.#copy = copy
     Object.assign(this.cluster.state, this.#state())
     this.#nameCluster(copy.configuration?.configuration)

@@ -3,14 +3,14 @@ import { StateCopy } from '@quorate/replicated-state'
 import { Mirror } from '../../../src/worker/main/mirror.ts'
 
 function copyWithTicket() {
-    const copy = new StateCopy()
-    const configuration = { foundingId: 'a', voters: ['p'], seats: 1, settings: new Uint8Array() }
-    const session = { peer: 'p', boot: { counter: 1, nonce: 'n' }, number: 1 }
-    const operation = { type: 'create', path: '/t', value: new Uint8Array(), ephemeral: true }
-    copy.apply({ type: 'configuration', term: 0, configuration })
-    copy.apply({ type: 'open-session', term: 1, session })
-    copy.apply({ type: 'operation', term: 1, session: 2, sequence: 1, acknowledged: 0, operation })
-return copy
+  const copy = new StateCopy()
+  const configuration = { foundingId: 'a', voters: ['p'], seats: 1, settings: new Uint8Array() }
+  const session = { peer: 'p', boot: { counter: 1, nonce: 'n' }, number: 1 }
+  const operation = { type: 'create', path: '/t', value: new Uint8Array(), ephemeral: true }
+  copy.apply({ type: 'configuration', term: 0, configuration })
+  copy.apply({ type: 'open-session', term: 1, session })
+  copy.apply({ type: 'operation', term: 1, session: 2, sequence: 1, acknowledged: 0, operation })
+  return copy
 }
 
 describe("the main thread's released tickets", () => {
