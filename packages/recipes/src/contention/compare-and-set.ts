@@ -8,9 +8,10 @@
  *
  * Fairness: the calls of one process run in order, and competing processes take turns (`turn.ts`).
  */
-import type { KeyValue, Transaction } from '@quorate/peer'
+import { type KeyValue, realTime, type Transaction } from '@quorate/peer'
 import { contendedError } from '../errors.ts'
 import { isRefusal } from '../keys/outcomes.ts'
+import { deferWrite, stallWrites } from '../peer/deferred-writes.ts'
 import type { KeyState } from '../peer/key-peer.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { type Turn, withTurn } from './turn.ts'
@@ -34,6 +35,7 @@ export async function compareAndSet<T>(
   place: Target,
   prepare: Prepare<T>,
 ): Promise<T> {
+  using _ = deferWrite(state, place.path)
   await state.sync({ signal: place.signal })
   const options = { ...place, turnMs, maxWaitMs: turnMs }
   return await withTurn(state, options, (turn) => attempt(state, { ...place, turn }, prepare))
@@ -47,8 +49,7 @@ async function attempt<T>(
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
     await turn.wait()
     const { epoch } = state.cursor
-    // `prepare` may run application code, which can hang.
-    const write = await unlessAborted(prepare(state.local.get(path)), signal)
+    const write = await prepared(state, { path, signal }, prepare)
     // Revisions may be reused in a new epoch.
     if (state.cursor.epoch !== epoch) continue
     // Check first, so that an abort reason is not mistaken for a refusal of the operation.
@@ -62,6 +63,22 @@ async function attempt<T>(
     }
   }
   throw contendedError(path, maxAttempts)
+}
+
+/** `prepare` may run application code, which can hang, or wait for a lock that this peer is releasing. */
+async function prepared<T>(
+  state: KeyState,
+  { path, signal }: Target,
+  prepare: Prepare<T>,
+): Promise<() => Promise<T>> {
+  let stall: Disposable | undefined
+  const timer = realTime.setTimeout(() => (stall = stallWrites(state, path)), 0)
+  try {
+    return await unlessAborted(prepare(state.local.get(path)), signal)
+  } finally {
+    realTime.clearTimeout(timer)
+    stall?.[Symbol.dispose]()
+  }
 }
 
 interface Setting {

@@ -15,6 +15,7 @@ import { checkOptions, checkPeer } from '../arguments.ts'
 import { counterOverflowError, notACounterError } from '../errors.ts'
 import { isRefusal, isSessionsEnd } from '../keys/outcomes.ts'
 import { recipePath } from '../names/recipe-keys.ts'
+import { deferWrite } from '../peer/deferred-writes.ts'
 import type { KeyPeer, KeyState } from '../peer/key-peer.ts'
 
 export interface CounterOptions {
@@ -78,6 +79,7 @@ async function addInLog(
   if (BigInt.asIntN(65, delta) !== delta) {
     throw counterOverflowError(path, parse(path, (await state.get(path, { signal }))?.value), delta)
   }
+  using _ = signal && deferWrite(state)
   for (;;) {
     // Wait for a majority before sending, so that a call that times out without one adds nothing.
     if (signal !== undefined) await state.sync({ signal })

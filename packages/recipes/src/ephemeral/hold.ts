@@ -75,12 +75,12 @@ export class Hold {
     this.#leaveCutOff?.()
     for (const watch of this.#watches) void watch.return?.()
     this.#gone.promise.catch(() => {})
-    this.#gone.resolve(this.#ticket.remove())
+    this.#gone.resolve(this.#ticket.release())
     this.#controller?.abort(reason())
   }
 
   /**
-   * Releases the hold. Resolves as `Ticket.remove` does, or when the session has ended, so a peer that is
+   * Releases the hold. Resolves as `Ticket.release` does, or when the session has ended, so a peer that is
    * cut off can stop without waiting for the others. `signal` cancels only the wait.
    */
   async release(path: string, options: AbortOptions): Promise<void> {

@@ -9,6 +9,7 @@
  */
 import type { RecipePeer } from '../arguments.ts'
 import { forceReleasedError, sessionLapsedError } from '../errors.ts'
+import { deferredWrites } from '../peer/deferred-writes.ts'
 import { releaseKey, removeKey } from './removal.ts'
 
 export type TicketStatus = 'valid' | 'session-over' | 'removed'
@@ -73,6 +74,12 @@ export class Ticket {
   /** Resolves when every key is deleted or released, or the session has ended. */
   async remove(): Promise<void> {
     await Promise.all(this.paths.map((path) => this.#remove(path)))
+  }
+
+  /** Like `remove`, after a hold. In a wait queue, the holder's writes go first. */
+  release(): Promise<void> {
+    const writes = this.#releasesEarly ? deferredWrites(this.#peer.state) : undefined
+    return writes?.then(() => this.remove()) ?? this.remove()
   }
 
   /** Removes the keys in the background. */

@@ -25,6 +25,7 @@ import { Held } from '../ephemeral/held.ts'
 import { takeTicket } from '../ephemeral/take-ticket.ts'
 import type { Ticket } from '../ephemeral/ticket.ts'
 import { retryWhileDiskFull, unlessRefused } from '../keys/outcomes.ts'
+import { deferWrite } from '../peer/deferred-writes.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { untilSlice } from '../waiting/time-slices.ts'
 import { Waiter } from '../waiting/waiter.ts'
@@ -192,6 +193,7 @@ export class WaitQueue {
   /** Removes the keys of other contenders and returns their entries. */
   async forceRelease(options: ForceReleaseOptions): Promise<QueueEntry[]> {
     checkOptions(options, 'entry')
+    using _ = deferWrite(this.#peer.state)
     const { signal, entry } = options
     const queue = await this.queue({ signal })
     const chosen = queue.filter(({ path, isHolder }) =>

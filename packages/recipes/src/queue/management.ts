@@ -3,6 +3,7 @@
 import { type AbortOptions, realTime } from '@quorate/peer'
 import { type Item, type OldItem, requireRule } from '@quorate/peer/stateless'
 import { checkOptions } from '../arguments.ts'
+import { deferWrite } from '../peer/deferred-writes.ts'
 import { confirmClock, dueClockOf } from '../peer/due-clock.ts'
 import { unlessAborted } from '../waiting/abort.ts'
 import { mapInSlices } from '../waiting/time-slices.ts'
@@ -105,6 +106,7 @@ export function management<T>(address: QueueAddress, decode: Encoding<T>['decode
     withValue(item, () => decode(value, path))
   const setPaused = async (isPaused: boolean, options: AbortOptions = {}) => {
     checkOptions(options)
+    using _ = deferWrite(peer.state)
     await whenNative(peer, path, options)
     await portOf(peer).submit(path, { type: 'pause', isPaused }, options)
   }

@@ -3,6 +3,7 @@ import { type AbortOptions, QuorateError } from '@quorate/peer'
 import { importOf, requestOf } from '@quorate/peer/stateless'
 import { checkOptions, checkPeer, type RecipePeer } from '../arguments.ts'
 import { encodeJson } from '../keys/json.ts'
+import { deferWrite } from '../peer/deferred-writes.ts'
 import { confirmClock, dueClockOf } from '../peer/due-clock.ts'
 import { portOf } from '../queue/address.ts'
 import { storeFullError } from '../queue/put/producer.ts'
@@ -32,6 +33,7 @@ export async function requestRun(
   hasScheduler: boolean,
 ): Promise<void> {
   checkOptions(options)
+  using _ = deferWrite(peer.state)
   const port = portOf(peer)
   const { signal } = options
   const { record: path, folder } = keysOf(name)

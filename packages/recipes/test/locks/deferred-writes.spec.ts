@@ -1,21 +1,23 @@
 /** A release must not overtake a write that its holder has asked for, but that is not sent yet. */
 import assert from 'node:assert/strict'
+import type { Peer } from '@quorate/peer'
 import { config, counter, leaderElection, lock, queue, semaphore } from '@quorate/recipes'
 import { triggerSchedule } from '../../src/scheduler/trigger.ts'
 import { settled, startCluster } from '../support/calls.ts'
+import type { SimulatedCluster } from '../support/cluster.ts'
 import { storedOf } from '../support/queues.ts'
 
 const jobs = (peer, options?) => queue(peer, 'jobs', options).text
 const textAt = (peer, path) => peer.state.text.local.get(path)?.value
 const schema = { '~standard': { version: 1, vendor: 'test', validate: (value) => ({ value }) } }
-const settings = (peer) => config(peer, 'c', { schema, defaults: { n: 0 } })
+const settings = (peer) => config(peer, '/c', { schema, defaults: { n: 0 } })
 const yearly = { schedule: '0 0 1 1 *' }
 
 describe('the next holder', function () {
   this.timeout(60_000)
-  let cluster
-  let first
-  let second
+  let cluster: SimulatedCluster
+  let first: Peer
+  let second: Peer
   const done = <T>(promise: Promise<T>) => settled(cluster, promise)
 
   beforeEach(async () => {
@@ -101,7 +103,7 @@ describe('the next holder', function () {
   it('sees the update of a configuration', async () => {
     const handle = await done(settings(first))
     const update = () => handle.update(async () => ({ n: 7 }))
-    assert.equal(await seenAfter(update, () => textAt(second, '/recipes/config/c')), '{"n":7}')
+    assert.equal(await seenAfter(update, () => textAt(second, '/c')), '{"n":7}')
   })
 
   it('does not wait for a write that has failed', async () => {

@@ -64,7 +64,8 @@ describe("a worker's deadLetter", function () {
       await q.untilCounts({})
       const letters = await lettersOf(q).list()
       assert.deepEqual([job.value, letters.map(({ value }) => value)], ['new', moved])
-      for (const { origin } of letters) assert.match(`${origin.id}: ${origin.error}`, /^a: .*crashed/)
+      for (const { origin } of letters)
+        assert.match(`${origin.id}: ${origin.error}`, /^a: .*crashed/)
     })
   }
 

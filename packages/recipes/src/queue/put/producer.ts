@@ -4,6 +4,7 @@ import { judge, maxQueueBatch, type Put } from '@quorate/peer/stateless'
 import type { RecipePeer } from '../../arguments.ts'
 import { Turn } from '../../contention/turn.ts'
 import { itemExistsError } from '../../errors.ts'
+import { deferWrite, stallWrites } from '../../peer/deferred-writes.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
 import { refuseIfStopped } from '../../peer/end-of-peer.ts'
 import { Waiter } from '../../waiting/waiter.ts'
@@ -37,10 +38,9 @@ export function producer<T>(
   const add = async (value: T, options: PutOptions, waits: boolean) => {
     const item = checkedItem(address, () => encode(value, path), options)
     // Each capacity has its own line, because there may be space for one and not another.
-    const line = {
-      name: `put ${waits} ${capacity} ${path}`,
-      rules: rulesOf(address, capacity, waits),
-    }
+    const name = `put ${waits} ${capacity} ${path}`
+    const line = { name, rules: rulesOf(address, name, capacity, waits) }
+    using _ = deferWrite(address.peer.state, waits ? name : undefined)
     const code = await joinLine(address, line, item, options.signal)
     if (code === 'exists' || (code === 'ignored' && item.transaction !== undefined))
       throw itemExistsError(path, item.id as string)
@@ -85,6 +85,7 @@ function countDue({ peer, path }: QueueAddress): number {
 
 function rulesOf(
   address: QueueAddress,
+  name: string,
   capacity: number | undefined,
   waits: boolean,
 ): LineRules<NewItem> {
@@ -116,7 +117,7 @@ function rulesOf(
       // Without turns, the producer nearest to the leader would get all the space.
       using turn = new Turn(peer.state, { path, maxWaitMs, signal })
       for (;;) {
-        await untilSpace(address, space, signal)
+        if (space() === 0) await untilSpace(address, name, space, signal)
         await turn.wait(() => space() > 0)
         if (space() === 0) continue
         if (await send(space())) return
@@ -141,11 +142,14 @@ function spaceFor({ peer, path }: QueueAddress, first: Put, capacity: number): n
 
 async function untilSpace(
   { peer, path }: QueueAddress,
+  line: string,
   space: () => number,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const waiter = new Waiter({ signal, isContinuous: true })
   using _ = { [Symbol.dispose]: portOf(peer).watch(path, waiter.wake) }
+  // The consumer that makes space may need a lock that this peer is releasing.
+  using _stall = stallWrites(peer.state, line)
   while (space() === 0) {
     await refuseIfStopped(peer, signal)
     await waiter.wait()

@@ -2,6 +2,7 @@
 import type { AbortOptions } from '@quorate/peer'
 import { dateLifeMs, requireRule, type Schedule } from '@quorate/peer/stateless'
 import { checkOptions } from '../../arguments.ts'
+import { deferWrite } from '../../peer/deferred-writes.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
 import { peerTables } from '../../peer/peer-cache.ts'
 import { unlessAborted } from '../../waiting/abort.ts'
@@ -130,12 +131,13 @@ function listed(schedule: Schedule): Omit<QueueSchedule, 'value'> {
 }
 
 /** Makes the change after this peer's earlier changes of that schedule, so that the last call wins. */
-function inOrder<Result>(
+async function inOrder<Result>(
   { peer, path }: QueueAddress,
   id: string,
   signal: AbortSignal | undefined,
   change: () => Promise<Result>,
 ): Promise<Result> {
+  using _ = deferWrite(peer.state)
   const [changes, key] = [changesOf(peer.state), `${path}\n${id}`]
   const before = changes.get(key)
   const result = before === undefined ? change() : unlessAborted(before, signal).then(change)
@@ -143,7 +145,7 @@ function inOrder<Result>(
     () => changes.get(key) === ended && changes.delete(key),
   )
   changes.set(key, ended)
-  return result
+  return await result
 }
 
 type Content = Pick<Schedule, 'id' | 'value' | 'group' | 'priority'>

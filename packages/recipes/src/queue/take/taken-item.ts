@@ -2,6 +2,7 @@
 import { type AbortOptions, OperationAbandonedError, type Outcome } from '@quorate/peer'
 import { checkOptions } from '../../arguments.ts'
 import { itemLostError, releasedError } from '../../errors.ts'
+import { deferWrite } from '../../peer/deferred-writes.ts'
 import { untilLeft } from '../../peer/end-of-peer.ts'
 import { unlessAborted, unlessExpired } from '../../waiting/abort.ts'
 import type { QueueAddress } from '../address.ts'
@@ -93,6 +94,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
       if (this.#isDone) return
       throw this.#unsettled ?? itemLostError(path, this.signal.reason)
     }
+    using _ = deferWrite(peer.state)
     this.#finishing ??= this.#finish()
     const finishing = this.#finishing
     const isDone = await unlessExpired(peer.state, options.signal, (signal) =>
@@ -157,6 +159,7 @@ export class TakenItem<T = Uint8Array> implements AsyncDisposable {
   async giveBack(options: AbortOptions = {}): Promise<void> {
     checkOptions(options)
     if (this.isHeld) this.#release(() => releasedError(this.#address.path))
+    using _ = deferWrite(this.#address.peer.state)
     // In a minority the release would wait for ever.
     const released = unlessAborted(
       this.#released ?? Promise.resolve(),

@@ -2,6 +2,7 @@
 import type { AbortOptions } from '@quorate/peer'
 import { maxQueueBatch, numbersToClear, requireRule } from '@quorate/peer/stateless'
 import { checkOptions } from '../../arguments.ts'
+import { deferWrite } from '../../peer/deferred-writes.ts'
 import { confirmClock, dueClockOf } from '../../peer/due-clock.ts'
 import { portOf, type QueueAddress } from '../address.ts'
 import { checkFilter, type QueueItemState } from '../listing.ts'
@@ -26,6 +27,7 @@ export async function clearItems(
     requireRule(filter, undefined, isMeant, `given a value, or left out to clear every ${filter}`)
   }
   checkFilter({ group, state })
+  using _ = deferWrite(peer.state)
   const [port, clock] = [portOf(peer), dueClockOf(peer)]
   await whenNative(peer, path, { signal })
   if ((group ?? state) === undefined)

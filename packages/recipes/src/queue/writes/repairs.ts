@@ -3,6 +3,7 @@ import type { AbortOptions } from '@quorate/peer'
 import { isBackingOff, maxQueueBatch } from '@quorate/peer/stateless'
 import { checkOptions, checkPeer } from '../../arguments.ts'
 import { recipePath } from '../../names/recipe-keys.ts'
+import { deferWrite } from '../../peer/deferred-writes.ts'
 import { dueClockOf } from '../../peer/due-clock.ts'
 import type { KeyPeer } from '../../peer/key-peer.ts'
 import { portOf, type QueueAddress } from '../address.ts'
@@ -20,6 +21,7 @@ export async function changeItem(
   checkId(id)
   checkOptions(options)
   const { peer, path } = address
+  using _ = deferWrite(peer.state)
   const rules: LineRules<{ readonly id: string; readonly bytes: number }> = {
     actionOf(members) {
       const ids = members.map((member) => member.id)
@@ -42,6 +44,7 @@ export async function retryItem(
   options: AbortOptions,
 ): Promise<boolean> {
   const port = portOf(address.peer)
+  using _ = deferWrite(address.peer.state)
   const hadNewRules = port.hasNewRules()
   if (await changeItem(address, 'retry', id, options)) return true
   const item = port.get(address.path)?.find(id)
