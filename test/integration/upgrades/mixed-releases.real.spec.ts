@@ -15,7 +15,7 @@ describe('releases of locks beside release 0.11.0', function () {
 
   afterEach(() => stopAll(peers.splice(0)))
 
-  it('wait for their commit, until the last old peer has gone', async () => {
+  it('wait for their commit, except while no old peer has a session', async () => {
     const options = { cluster: uniqueCluster('releases'), secret, transport: 'tcp' }
     const former = await import(release.quorate())
     const old = await former.createPeer({
@@ -44,35 +44,22 @@ describe('releases of locks beside release 0.11.0', function () {
     await old.leave()
     await until('a release ends before its commit', isKeyLeft, 30_000)
     assert.equal(peer.features.has('early-release'), false)
-  })
 
-  it('let an old peer join and apply a log with early releases, and then wait again', async () => {
-    const options = { cluster: uniqueCluster('releases'), secret, transport: 'tcp' }
-    const founding = { ...options, bootstrap: { expect: 3 } }
-    const peer = await createPeer({ ...founding, discovery: { lan: false } })
-    const discovery = { lan: false, seeds: [peer.address] }
-    peers.push(peer)
-    for (let i = 0; i < 2; i++) peers.push(await createPeer({ ...founding, discovery }))
-    await Promise.all(peers.map((one) => one.ready()))
-    let token = 0n
-    const isKeyLeft = async () => {
-      token = await lock(peer, 'a').run((held) => held.fencingToken)
-      return peer.state.local.children('/recipes/locks/a').names.length > 0
-    }
-    for (let i = 0; i < 10; i++) await until('a release ends before its commit', isKeyLeft, 30_000)
-
-    const former = await import(release.quorate())
-    const old = await former.createPeer({ ...options, discovery })
-    peers.push(old)
-    await old.ready()
-    const oldLock = (await import(release.recipes())).lock(old, 'a')
+    // Another old peer joins, and applies the entries with the flag that it does not know.
+    for (let i = 0; i < 10; i++) await isKeyLeft()
+    const token = await lock(peer, 'a').run((held) => held.fencingToken)
+    const seeds = [peer.address]
+    const late = await former.createPeer({ ...options, discovery: { lan: false, seeds } })
+    peers.push(late)
+    await late.ready()
+    const lateLock = (await import(release.recipes())).lock(late, 'a')
     await peer.state.text.set('/after', 'the releases')
-    assert.deepEqual(await oldLock.queue(), [])
-    assert.deepEqual(old.state.cursor, peer.state.cursor)
-    assert.ok((await oldLock.run((held) => held.fencingToken)) > token)
+    assert.deepEqual(await lateLock.queue(), [])
+    assert.deepEqual(late.state.cursor, peer.state.cursor)
+    assert.ok((await lateLock.run((held) => held.fencingToken)) > token)
     for (let i = 0; i < 10; i++) {
       assert.equal(await isKeyLeft(), false)
-      assert.equal(await oldLock.tryRun(() => 'free'), 'free')
+      assert.equal(await lateLock.tryRun(() => 'free'), 'free')
     }
   })
 })

@@ -174,7 +174,7 @@ export const queueMutations: readonly Mutation[] = [
     scenario: letterOfReplacedValue,
   },
   {
-    invariant: 'Q4',
+    invariant: 'L3',
     name: 'a value that crashes for good beside its replacement gets no dead letter',
     edits: edit('work', 'isLast ? deadLetter', 'false ? deadLetter'),
     scenario: letterOfCrashedValue,

@@ -89,7 +89,7 @@ function reportOfHolder(queue: ModelQueue, item: Item, ending: Ending, caller: C
       }
       finish(queue, item, next)
       if (item.successor && (ending.type === 'fail' || (isCrash && item.deadLetter)))
-        caller.onReplaced(next)
+        caller.onReplaced({ ...next, time: caller.now })
     }
   }
   return 'done'
