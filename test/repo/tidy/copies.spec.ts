@@ -21,6 +21,7 @@ const perCopy = {
   'packages/peer/src/async/on-abort.ts waiting': 'each copy adds one listener to a signal',
   'packages/recipes/src/locks/contenders.ts lastListings': 'a cache',
   'packages/recipes/src/locks/contenders.ts tags': 'a cache',
+  'packages/recipes/src/locks/lock.ts rulesOf': 'a cache',
   'packages/recipes/src/locks/nesting.ts refusals': 'the copy that refuses a call also settles it',
   'packages/recipes/src/locks/permit-check.ts checks': 'a cache',
   'packages/recipes/src/locks/permit-check.ts checksOfTries': 'a cache',

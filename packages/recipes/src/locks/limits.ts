@@ -78,7 +78,7 @@ export function waitError(
 function obstacleTo({ peer, holders }: Resource): string {
   if (peer.state.session.status === 'closed' || peer.jobs.drainDeadline.aborted)
     return 'this peer is stopping; use another replica'
-  const { quorum } = peer
+  const { quorum, isBacklogged } = admissionOf(peer)
   if (!quorum.isAvailable) {
     const missing = quorum.missing.map(({ name }) => JSON.stringify(name)).join(', ')
     return `there is no quorum${missing && ` (missing voters: ${missing})`}; run quorate status`
@@ -88,8 +88,7 @@ function obstacleTo({ peer, holders }: Resource): string {
   const holder = peers.find(({ id }) => id !== peer.id) ?? peers[0]
   if (holder !== undefined)
     return `it is held by ${JSON.stringify(holder.name)}; try again later, or run quorate locks`
-  if (admissionOf(peer).isBacklogged)
-    return 'this peer has more lock calls than it can serve; start fewer at once'
+  if (isBacklogged) return 'this peer has more lock calls than it can serve; start fewer at once'
   return 'no quorum answered in time; run quorate status if this repeats'
 }
 

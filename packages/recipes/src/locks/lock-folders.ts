@@ -6,20 +6,20 @@ import { longestKey, recipePath, shortPath } from '../names/recipe-keys.ts'
 import type { Folders } from './wait-queue.ts'
 
 const maxNames = 512
+const rule = `at most limits.transactionSteps, which is never above ${maxNames} (lock fewer at once)`
 
 /**
  * All callers of a long name meet at its short path, whatever the limit is or becomes. If the
  * name's own path fits the limit they take that too, from which the tools read the whole name.
  */
 export function lockFolders(state: RecipeState, names: readonly string[]): Folders {
-  const distinct = new Set(names)
-  const rule = `at most limits.transactionSteps, which is never above ${maxNames} (lock fewer at once)`
-  requireRule('names.length', distinct.size, distinct.size <= maxNames, rule)
+  const distinct = names.length === 1 ? [...names] : [...new Set(names)]
+  requireRule('names.length', distinct.length, distinct.length <= maxNames, rule)
   for (const name of distinct) checkName(name)
   let paths: { readonly own: string; readonly short: string | undefined }[] | undefined
   return async (signal) => {
     // A call that is refused under overload never gets here.
-    paths ??= [...distinct].map((name) => ({
+    paths ??= distinct.map((name) => ({
       own: recipePath('locks', name),
       short: shortPath('locks', name),
     }))

@@ -24,7 +24,7 @@ import { lockFolders } from './lock-folders.ts'
 import { isNestedRefusal, limitIfNested } from './nesting.ts'
 import { admissionOf } from './overload/admission.ts'
 import type { QueueEntry } from './queue-entry.ts'
-import { queueRule } from './queue-rule.ts'
+import { type QueueRule, queueRule } from './queue-rule.ts'
 import { lockRules } from './rules.ts'
 import { runHolding } from './run.ts'
 import { type ForceReleaseOptions, type Wait, WaitQueue } from './wait-queue.ts'
@@ -82,6 +82,9 @@ export interface Queued {
 
 export type Lock = Acquirable & Queued
 
+/** Applications often create a handle for each call, also for those that are refused under overload. */
+const rulesOf = new WeakMap<object, QueueRule>()
+
 /** Returns the cluster-wide lock with this name, which is any non-empty string. It is the write side of `readWriteLock`. */
 export function lock(peer: RecipePeer, name: string): Lock
 /**
@@ -98,7 +101,8 @@ export function lock(
   checkNoMore('lock(peer, name)', extra)
   const names: readonly string[] = Array.isArray(name) ? name : [name]
   requireRule('names.length', names.length, names.length > 0, 'at least 1')
-  const rule = queueRule(peer.state, lockRules)
+  const rule = rulesOf.get(peer.state) ?? queueRule(peer.state, lockRules)
+  rulesOf.set(peer.state, rule)
   const waitQueue = new WaitQueue(peer, lockFolders(peer.state, names), rule)
   const labels = names.map((one) => `lock ${JSON.stringify(one)}`)
   const resource = { peer, name: names.join(', '), labels }

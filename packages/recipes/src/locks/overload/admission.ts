@@ -24,9 +24,13 @@ const toleratedShare = 1 / 16
 const calmMs = 1_000
 /** A caller that retries at once would otherwise block the event loop. */
 const refusalDelayMs = 10
+const quorumLifeMs = 5
 
 /** Calls are in excess if this many wait, and the oldest has waited this long. */
 const excess = { calls: 1_024, ms: 500 }
+
+/** The pace of a backlog is measured over this time, from at least `minLimit` calls. */
+const paceWindowMs = 200
 
 const admissions = processWide('recipes.admissions', () => new WeakMap<object, Admission>())
 
@@ -53,6 +57,9 @@ export class Admission {
     signal: undefined,
     patienceMs: 0,
   }
+  /** The calls served from a backlog since `at`, and the time that each took in the window before. */
+  #pace = { at: 0, calls: 0, msPerCall: 0 }
+  #quorum: { readonly at: number; readonly value: RecipePeer['quorum'] } | undefined
   #refusals: Promise<never> | undefined
 
   constructor(peer: RecipePeer) {
@@ -64,14 +71,22 @@ export class Admission {
     return this.#admitted + this.#waiting.size
   }
 
+  /** Thousands of calls can give up together, and `peer.quorum` would be their largest cost. */
+  get quorum(): RecipePeer['quorum'] {
+    const at = Math.floor(this.#now / quorumLifeMs)
+    if (this.#quorum?.at !== at) this.#quorum = { at, value: this.#peer.quorum }
+    return this.#quorum.value
+  }
+
   get isBacklogged(): boolean {
     return this.#waiting.size > 0 || this.#strain >= strainOfOverload
   }
 
   /** Returns the refusal of a new call, if it gets one. The options are not validated yet. */
   refusal(options: Partial<WaitingCall> | null): Promise<never> | undefined {
-    if (this.#pending < this.#limit) return undefined
     const { signal, waitMs } = options ?? {}
+    if (waitMs !== undefined && this.#isHopeless(waitMs) && !signal?.aborted) return this.refuse()
+    if (this.#pending < this.#limit) return undefined
     this.#noteStrain()
     // The learned limit applies only to calls like those that give up.
     const isImpatient =
@@ -80,6 +95,23 @@ export class Admission {
         : waitMs <= 2 * this.#last.patienceMs
     const limit = isImpatient ? this.#limit : maxCallsWaiting
     return this.#pending < limit || signal?.aborted ? undefined : this.refuse()
+  }
+
+  /**
+   * Whether the backlog needs twice this time at its recent pace. Until the first calls give up, a
+   * flood would otherwise add so many that their timeouts stall the peer for seconds.
+   */
+  #isHopeless(waitMs: number): boolean {
+    const { at, msPerCall } = this.#pace
+    return this.#waiting.size * msPerCall > 2 * waitMs && waitMs > 0 && this.#now - at < calmMs
+  }
+
+  #notePace(now: number): void {
+    const ms = now - this.#pace.at
+    const calls = ++this.#pace.calls
+    const isValid = this.#waiting.size > 0 && ms < calmMs
+    if (isValid && (ms < paceWindowMs || calls < minLimit)) return
+    this.#pace = { at: now, calls: 0, msPerCall: isValid ? ms / calls : 0 }
   }
 
   /** Rejects with ERR_QUORATE_OVERLOADED. Calls that are refused together share the timer and the error. */
@@ -108,7 +140,6 @@ export class Admission {
       const admit = () => {
         // The listeners below still reject the call, on time.
         if (signal?.aborted) return void this.#onGivenUp(call)
-        // Thousands can be too late at once, so this skips the costly check of the quorum.
         if (this.#isTooLate(call)) return void this.#onTimeout(call)
         stopListening()
         resolve(this.#takeSlot(call))
@@ -165,7 +196,9 @@ export class Admission {
 
   /** The limits return quickly while calls are served with much time to spare. */
   #onServed({ askedAt }: WaitingCall): void {
-    const gain = this.#now - askedAt < this.#last.patienceMs / 3 ? 1 / 2 : toleratedShare
+    const now = this.#now
+    this.#notePace(now)
+    const gain = now - askedAt < this.#last.patienceMs / 3 ? 1 / 2 : toleratedShare
     this.#strain = Math.max(0, this.#strain - toleratedShare)
     this.#limit = Math.min(maxCallsWaiting, this.#limit + gain)
     this.#slots = Math.min(maxSlots, this.#slots + gain)
@@ -179,7 +212,7 @@ export class Admission {
     const { mayGiveUp, signal, waitMs } = call
     const isTimeout =
       waitMs === undefined ? signal !== this.#last.signal : hasUsed(call, 1 / 2, this.#now)
-    if (!mayGiveUp || !isTimeout || !this.#peer.quorum.isAvailable) return false
+    if (!mayGiveUp || !isTimeout || !this.quorum.isAvailable) return false
     return this.#onTimeout(call)
   }
 

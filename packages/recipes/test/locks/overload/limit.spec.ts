@@ -79,6 +79,16 @@ describe('the limit on pending lock calls', function () {
     }
   }
 
+  it('refuses a flood before its first calls give up, but not a call that can wait', async () => {
+    await run(patienceMs / 2, () => void burst(8, { waitMs: patienceMs }))
+    const refused = calls.filter(({ end }) => end === 'ERR_QUORATE_OVERLOADED')
+    assert.ok(refused.length > 2_000, `${refused.length} calls are refused`)
+    assert.ok(refused[0].askedAt - calls[0].askedAt > patienceMs / 4)
+    const patient = [call({ waitMs: 10 * patienceMs }), call({})]
+    await run(3 * patienceMs)
+    assert.deepEqual(await Promise.all(patient), ['served', 'served'])
+  })
+
   it('spares calls that can wait longer, and accepts a burst again after the overload', async () => {
     const flood = () => burst(4, { waitMs: 500 })
     await run(2_000, flood)
