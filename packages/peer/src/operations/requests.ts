@@ -19,7 +19,7 @@ import {
   sizeOf,
   writesValue,
 } from '@quorate/replicated-state'
-import { queueMicrotask } from '@quorate/runtime'
+import { nextTick, queueMicrotask } from '@quorate/runtime'
 import { onAbort } from '../async/on-abort.ts'
 import { PendingCalls } from '../async/pending-calls.ts'
 import { within } from '../async/within.ts'
@@ -272,10 +272,19 @@ export class Requests {
   #dispatchSoon(): void {
     if (this.#isGathering || this.#timeSlice.isOver()) return
     this.#isGathering = true
-    queueMicrotask(() => {
-      this.#isGathering = false
-      this.submit()
-    })
+    queueMicrotask(this.#endGathering)
+  }
+
+  /** Lets the callers that are about to resume share one dispatch, however many microtasks each takes. */
+  gatherUntilIdle(): void {
+    if (this.#isGathering || this.#timeSlice.isOver()) return
+    this.#isGathering = true
+    queueMicrotask(() => nextTick(this.#endGathering))
+  }
+
+  readonly #endGathering = (): void => {
+    this.#isGathering = false
+    this.submit()
   }
 
   /** Whether the peer has stopped. No request is answered after that. */

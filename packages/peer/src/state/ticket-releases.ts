@@ -61,6 +61,8 @@ export class TicketReleases {
   }
 
   onReleased(paths: readonly string[]): void {
+    // On a busy lock, the former holder's new ticket and the next one's release then share a message.
+    if (this.#listeners.size > 0) this.#requests.gatherUntilIdle()
     for (const path of paths)
       for (const watched of [path, parentOf(path)])
         for (const listener of this.#listeners.get(watched) ?? []) listener()

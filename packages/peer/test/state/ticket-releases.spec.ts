@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict'
 import { encodeTags } from '@quorate/cluster'
-import { features } from '@quorate/replicated-state'
-import { Session, Sessions } from '../../../replicated-state/src/sessions/sessions.ts'
+import { features, StateCopy } from '@quorate/replicated-state'
 import { EphemeralKeys } from '../../src/state/ephemeral-keys.ts'
 import { TicketReleases } from '../../src/state/ticket-releases.ts'
 
 function setUp() {
-  const [sessions, members, tree] = [new Sessions(), new Map(), new Map()]
+  const [sessions, members, tree] = [new StateCopy().sessions, new Map(), new Map()]
   const counts = { lookUps: 0 }
   let [list, last] = [[], undefined]
   const membership = {
@@ -32,7 +31,7 @@ function setUp() {
       members.set(id, { tags: encodeTags({ featureBits, priority: 0, epoch: 1 }) })
       list = [...members.values()]
     },
-    open: (peer) => sessions.open(new Session(++handle, { peer })),
+    open: (peer) => sessions.open({ handle: ++handle, id: { peer }, keys: new Set(), bytes: 0 }),
     async isEarly() {
       await releases.delete('/recipes/locks/a/lock-1', undefined, () => {})
       return last.isRelease === true

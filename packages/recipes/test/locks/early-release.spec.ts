@@ -191,6 +191,70 @@ describe('an early release', function () {
       assert.ok(many.ms < 1.3 * few.ms && many.frames < 1.3 * few.frames, JSON.stringify(costs))
     })
 
+    describe('behind 20 contenders', () => {
+      const keys = (peer) => keysAt(peer, '/recipes/locks/a')
+      let stop: AbortController
+      beforeEach(async () => {
+        cluster.syncMs = 2
+        stop = new AbortController()
+        await done(plain(first).acquire())
+        for (let i = 0; i < 19; i++)
+          plain(first)
+            .acquire({ signal: stop.signal })
+            .catch(() => {})
+        await cluster.run(50)
+      })
+
+      async function msUntilQueued(of, peer = second) {
+        const [from, before] = [cluster.world.now, keys(peer)]
+        of(peer)
+          .acquire()
+          .catch(() => {})
+        await cluster.run(0)
+        await cluster.until('it has its ticket', () => keys(peer) > before)
+        return cluster.world.now - from
+      }
+
+      it("lets a ticket wait for another entry's sync, but not a reader's", async () => {
+        const ms = await msUntilQueued(plain)
+        assert.ok(ms > 10 && ms < 20, `${ms} ms`)
+        await cluster.run(50)
+        assert.ok((await msUntilQueued(side('read'))) < 8)
+      })
+
+      it('syncs that ticket at once when the queue gets short', async () => {
+        const from = cluster.world.now
+        void plain(second).acquire()
+        await cluster.run(1)
+        stop.abort()
+        await cluster.run(0)
+        await cluster.until('only it waits', () => keys(second) === 2)
+        assert.ok(cluster.world.now - from < 10, `${cluster.world.now - from} ms`)
+      })
+
+      it('takes under four frames a holder, and delays no read', async () => {
+        let [holders, frames, isOver] = [0, 0, false]
+        const contend = async (peer) => {
+          for (; !isOver; holders++) await (await lock(peer, 'b').acquire()).release()
+        }
+        const loops = Array.from({ length: 60 }, (_, i) => contend(i % 2 ? first : second))
+        await cluster.run(50)
+        cluster.interfere = (frame, _from, to) => {
+          frames++
+          to.deliver(frame)
+        }
+        holders = 0
+        await cluster.run(300)
+        assert.ok(holders > 100 && frames < 4 * holders, `${frames} frames for ${holders}`)
+        for (let i = 0; i < 60; i++) {
+          const ms = await msOf(peers[i % 3].state.sync())
+          assert.ok(ms < 5, `${ms} ms`)
+        }
+        isOver = true
+        await done(Promise.all(loops))
+      })
+    })
+
     for (const end of ['drain', 'stop']) {
       it(`is not among the jobs that ${end}() interrupts`, async () => {
         const isRunning = Promise.withResolvers()

@@ -192,7 +192,7 @@ export class Client {
   }
 
   /** Sends as many operations as the window allows. */
-  flush(now: Instant): void {
+  flush(now: Instant, maxMessages = maxMessagesInFlight): void {
     const { route, outbox } = this.#options
     const pending = this.#current
     if (pending === undefined || !route.isReachable) return
@@ -209,7 +209,7 @@ export class Client {
     // overloaded. Send a candidate little too: it is short of time, and its votes queue behind
     // this.
     const isAsking = this.#stalls > 0 || !route.isLeaderKnown
-    const messages = isAsking ? 1 : maxMessagesInFlight
+    const messages = isAsking ? 1 : maxMessages
     // All sessions may start to write at once.
     this.#window.initialShare = Math.min(1, 3 / this.#options.state.sessions.size)
     while (this.#messages.length < messages) {

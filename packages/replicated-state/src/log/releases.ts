@@ -7,8 +7,12 @@
  *
  * A release counts only once all earlier entries are applied, apart from tickets and releases. The next
  * holder would otherwise miss the former one's last writes, or a raise of the tokens (invariant K2).
+ *
+ * No call waits for the sync of a release, or of a ticket far back in its queue, so those share a later one.
  */
 import type { Instant, PeerId, Timing } from '@quorate/kernel'
+import type { Operation } from '../kv/operation.ts'
+import { parentOf } from '../kv/paths.ts'
 import { releasedPath, stepsOf } from '../operations/queries.ts'
 import type { Outbox } from '../outbox.ts'
 import { Queue } from '../queue.ts'
@@ -18,7 +22,12 @@ import type { Store } from './store.ts'
 /** How long a release may wait to share the sync of the next entry. */
 const maxSyncDelayMs = 10
 
+/** A ticket may wait as long, while this many contenders must release before it. */
+const minAhead = 16
+
 const ofWaitQueues = /^\/recipes\/(?:escaped\/)?(?:locks|semaphores|elections)\//
+
+const ofLocks = { after: 'lock-', before: 'lock-:' }
 
 export interface ReleasesOptions {
   readonly id: PeerId
@@ -33,7 +42,10 @@ export class Releases {
   #scanned: Position = nowhere
   /** This peer's noted releases that an exit of this process could still lose. */
   readonly #own = new Queue<{ readonly index: number; readonly path: string }>()
-  #lastTicket = 0
+  /** The last entry whose sync must not wait, such as a ticket that may be granted soon. */
+  #urgent = 0
+  /** How many more releases make the far tickets urgent. */
+  #slack = 0
   #syncAt: Instant | undefined
 
   constructor(options: ReleasesOptions) {
@@ -43,7 +55,8 @@ export class Releases {
   /** Scans the log from its first unapplied entry again. */
   reset(): void {
     this.#scanned = nowhere
-    this.#lastTicket = 0
+    this.#urgent = 0
+    this.#options.store.farTicket = 0
     this.#own.clear()
   }
 
@@ -64,11 +77,12 @@ export class Releases {
       const path = releasedPath(entry.operation)
       if (path === undefined) {
         if (!isTicket(entry)) break
-        this.#lastTicket = i
+        this.#noteTicket(entry.operation, i)
       } else {
         // The ticket may not be applied here yet. Another session's word proves nothing.
         if (copy.tree.get(path)?.owner !== entry.session) break
         copy.released.add(path)
+        if (--this.#slack < 0) this.hurry(store.farTicket)
         paths ??= []
         paths.push(path)
         if (copy.sessions.get(entry.session)?.id.peer === id) this.#own.push({ index: i, path })
@@ -76,6 +90,23 @@ export class Releases {
       this.#scanned = { term: entry.term, index: i }
     }
     if (paths !== undefined) outbox.emit({ type: 'released', paths })
+  }
+
+  /** Lets no entry up to this index wait for a later sync. */
+  hurry(index: number): void {
+    this.#urgent = Math.max(this.#urgent, index)
+  }
+
+  #noteTicket(operation: Operation, index: number): void {
+    const { store } = this.#options
+    const { copy, persistence } = store
+    const isExclusive = operation.type === 'create' && operation.path.endsWith('/lock-')
+    const ahead = isExclusive ? copy.tree.countChildren(parentOf(operation.path), ofLocks) : 0
+    const slack = ahead - copy.released.size - minAhead
+    if (slack < 0) return this.hurry(index)
+    const isFirst = store.farTicket < (persistence.firstUnflushedEntry ?? index)
+    this.#slack = isFirst ? slack : Math.min(slack, this.#slack)
+    store.farTicket = index
   }
 
   /** Reports this peer's releases up to the index that other peers would keep if this one exited. */
@@ -86,16 +117,18 @@ export class Releases {
     }
   }
 
-  /** Whether the records that are not written yet are noted releases, and may wait for another entry. */
-  maySyncLater(now: Instant): boolean {
-    const { store, timing } = this.#options
-    const mayWait =
-      this.#scanned.index === store.log.last.index &&
-      (store.persistence.firstUnflushedEntry ?? 0) >
-        Math.max(this.#lastTicket, store.appliedIndex) &&
-      !this.#isCommitAwaited
-    const syncAt = this.#syncAt ?? now + Math.min(maxSyncDelayMs, timing.heartbeatMs)
-    this.#syncAt = mayWait && now < syncAt ? syncAt : undefined
+  /** The first entry that is not written yet, if all such entries are noted releases or far tickets. */
+  get firstLazyEntry(): number | undefined {
+    const { log, persistence, appliedIndex } = this.#options.store
+    const first = this.#scanned.index === log.last.index ? persistence.firstUnflushedEntry : 0
+    const isLazy = (first ?? 0) > Math.max(this.#urgent, appliedIndex) && !this.#isCommitAwaited
+    return isLazy ? first : undefined
+  }
+
+  /** Whether lazy entries may still wait for another entry's sync. */
+  maySyncLater(now: Instant, hasLazy: boolean): boolean {
+    const syncAt = this.#syncAt ?? now + Math.min(maxSyncDelayMs, this.#options.timing.heartbeatMs)
+    this.#syncAt = hasLazy && now < syncAt ? syncAt : undefined
     return this.#syncAt !== undefined
   }
 

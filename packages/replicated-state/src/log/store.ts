@@ -15,6 +15,7 @@ import {
   entryOverheadBytes,
   keysPerTurn,
   type LimitsOf,
+  maxMessagesInFlight,
   maxReplayedEntries,
   targetPartBytes,
 } from '../limits.ts'
@@ -80,6 +81,8 @@ export interface StoreOptions {
 export class Store {
   readonly log: Log
   readonly persistence: Persistence
+  /** The last ticket that is far back in its queue, and so may wait for a later sync (`releases.ts`). */
+  farTicket = 0
   readonly #outbox: Outbox
   readonly #onSessionEvent: (event: SessionEvent) => void
   readonly #onLease: StoreOptions['onLease']
@@ -132,6 +135,11 @@ export class Store {
 
   get appliedIndex(): number {
     return this.#copy.last.index
+  }
+
+  /** While syncs are put off, so are the answers. The usual limit would then hold up the releases. */
+  get maxMessagesInFlight(): number {
+    return this.farTicket > this.appliedIndex ? 4 * maxMessagesInFlight : maxMessagesInFlight
   }
 
   /** Whether the log has this entry, or the copy has passed the point where it could still commit. */

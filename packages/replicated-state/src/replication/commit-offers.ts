@@ -66,6 +66,12 @@ export class CommitOffers {
     return true
   }
 
+  /** Makes no offer for entries whose sync a follower may put off, because reads would wait for it. */
+  dropFrom(index: number): void {
+    for (const [caller, wanted] of this.#wanted)
+      if (wanted.index >= index) this.#wanted.delete(caller)
+  }
+
   /**
    * The followers that complete a majority with the leader and the caller, most advanced first.
    * There are none among three voters.

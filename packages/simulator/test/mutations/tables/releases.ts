@@ -89,9 +89,9 @@ export const releaseMutations: readonly Mutation[] = [
       },
       {
         file: machine,
-        find: 'if (!this.#releases.maySyncLater(now))',
+        find: 'if (!this.#releases.maySyncLater(now, lazy !== undefined))',
         replace:
-          'store.persistence.isLazy = this.#releases.maySyncLater(now)\n    if (store.persistence.isLazy) this.#follower.onPersisted()\n    else',
+          'store.persistence.isLazy = this.#releases.maySyncLater(now, lazy !== undefined)\n    if (store.persistence.isLazy) this.#follower.onPersisted()\n    else',
       },
     ],
     // The lost entry is replaced by another one, which the other checkers see as a changed history.
