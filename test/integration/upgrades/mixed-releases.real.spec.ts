@@ -15,7 +15,7 @@ describe('releases of locks beside release 0.11.0', function () {
 
   afterEach(() => stopAll(peers.splice(0)))
 
-  it('wait for their commit, until the last old peer has gone', async () => {
+  it('wait for their commit, except while no old peer has a session', async () => {
     const options = { cluster: uniqueCluster('releases'), secret, transport: 'tcp' }
     const former = await import(release.quorate())
     const old = await former.createPeer({
@@ -44,5 +44,22 @@ describe('releases of locks beside release 0.11.0', function () {
     await old.leave()
     await until('a release ends before its commit', isKeyLeft, 30_000)
     assert.equal(peer.features.has('early-release'), false)
+
+    // Another old peer joins, and applies the entries with the flag that it does not know.
+    for (let i = 0; i < 10; i++) await isKeyLeft()
+    const token = await lock(peer, 'a').run((held) => held.fencingToken)
+    const seeds = [peer.address]
+    const late = await former.createPeer({ ...options, discovery: { lan: false, seeds } })
+    peers.push(late)
+    await late.ready()
+    const lateLock = (await import(release.recipes())).lock(late, 'a')
+    await peer.state.text.set('/after', 'the releases')
+    assert.deepEqual(await lateLock.queue(), [])
+    assert.deepEqual(late.state.cursor, peer.state.cursor)
+    assert.ok((await lateLock.run((held) => held.fencingToken)) > token)
+    for (let i = 0; i < 10; i++) {
+      assert.equal(await isKeyLeft(), false)
+      assert.equal(await lateLock.tryRun(() => 'free'), 'free')
+    }
   })
 })
