@@ -40,7 +40,8 @@ export function ofWanted(
   const isVoter = voters.includes(id)
   if (!load.isLarge || peer === leader || (isVoter && voters.includes(peer))) return 'urgent'
   // A dial to a host that is gone costs no handshake, but would hold up the others.
-  if (membership.get(peer)?.status === 'dead' || hasEnded) return 'urgent'
+  const isDead = membership.get(peer)?.status === 'dead' || hasEnded
+  if (isDead) return load.hasUrgentWork && !isVoter ? 'spare' : 'urgent'
   if (leader === id) return 'needed'
   if (leader !== undefined || isVoter) return 'spare'
   // Invitations came with the same release as this feature.

@@ -70,8 +70,8 @@ export class Silence implements Component {
     // A new process compiles the code of a term as it runs it. Under overload, that outlasts a lease.
     const isCold = isOverloaded && state.session === undefined
     // So do the handshakes with a crowd of learners.
-    const isInviting = load.isOverloaded && localStatus.invited.length > 0
-    if (isCold || isInviting) this.#stallsUntil = now + expectedStallsMs
+    const isLinking = now < load.linkingUntil || localStatus.invited.length > 0
+    if (isCold || (isLinking && load.isOverloaded)) this.#stallsUntil = now + expectedStallsMs
     const expectsStalls = canGrow && now < this.#stallsUntil
     const isNeeded = isOverloaded || expectsStalls || this.state === 'backlogged'
     const electionTimeoutMs = isNeeded && canGrow ? longMs : undefined

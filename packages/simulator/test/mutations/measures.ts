@@ -80,7 +80,7 @@ export const measures = [
   {
     name: 'a voter is ready once it has its links',
     file: 'cluster/src/load/load.ts',
-    find: 'now < this.#linkingUntil &&',
+    find: 'now < this.linkingUntil &&',
     replace: 'false &&',
     scenario: failover.failoverAfterStart,
   },
