@@ -16,8 +16,17 @@ export class JoinWave {
   #until: Instant = Number.NEGATIVE_INFINITY
   #begunAt: Instant = Number.NEGATIVE_INFINITY
 
+  /** When the first and the latest member of this wave got a session, and how many have since the first. */
+  #admitted: { readonly from: Instant; readonly to: Instant; readonly count: number } | undefined
+
   constructor(timing: PeriodTiming) {
     this.#timing = timing
+  }
+
+  /** How long the leader has needed for each member of the latest wave; 0 if that is unknown. */
+  get msPerJoin(): number {
+    const { from = 0, to = 0, count = 0 } = this.#admitted ?? {}
+    return (to - from) / Math.max(1, count)
   }
 
   /**
@@ -32,6 +41,11 @@ export class JoinWave {
     const hasAdvanced = waiting < this.#waiting && (now < this.#until || areMany)
     const periodMs = safetyPeriodOf(this.#timing)
     if (now >= this.#until && (hasLeader || !isLargeGroup(this.#waiting + 1))) this.#begunAt = now
+    if (hasBegun && now >= this.#until) this.#admitted = undefined
+    if (hasAdvanced) {
+      const count = this.#admitted ? this.#admitted.count + this.#waiting - waiting : 0
+      this.#admitted = { from: this.#admitted?.from ?? now, to: now, count }
+    }
     if (hasBegun || hasAdvanced) this.#until = now + (periodMs / 2) * retryFactorOf(waiting)
     if (waiting === 0) this.#until = now
     this.#waiting = waiting

@@ -15,6 +15,13 @@ describe('JoinWave', () => {
     assert.equal(running(0, 20, 15, 9, 4, 1, 0, 3), '.#####..')
   })
 
+  it('measures the time that the leader needs for a member', () => {
+    const wave = new JoinWave(lanTiming)
+    for (const [second, waiting] of [20, 20, 19, 14, 9, 0].entries())
+      wave.isRunning(waiting, 1_000 * second)
+    assert.equal(Math.round(wave.msPerJoin), 158)
+  })
+
   it('does not begin for a few members', () => {
     assert.equal(running(7, 5, 1, 0), '....')
   })

@@ -94,8 +94,8 @@ export const measures = [
   {
     name: 'an update gets fewer rounds of gossip',
     file: 'membership/src/membership.ts',
-    find: '!isLargeGroup(this.liveCount)',
-    replace: 'true',
+    find: '!isLargeGroup(this.liveCount)) return gossip',
+    replace: 'true) return gossip',
     scenario: failover.thirtyFailOver,
   },
   {
