@@ -22,6 +22,7 @@ export class Silence implements Component {
   #electionTimeoutMs: number | undefined
   #stallsUntil: Instant = never
   #expectedStalls = false
+  #isNew = true
 
   constructor(parts: Parts) {
     this.#parts = parts
@@ -68,7 +69,8 @@ export class Silence implements Component {
     const isOverloaded = membership.isOverloaded(now) || election.isStalledByWork(now)
     const canGrow = longMs > timing.electionTimeoutMs
     // A new process compiles the code of a term as it runs it. Under overload, that outlasts a lease.
-    const isCold = isOverloaded && state.session === undefined
+    this.#isNew &&= state.session === undefined
+    const isCold = isOverloaded && this.#isNew
     // So do the handshakes with a crowd of learners.
     const isLinking = now < load.linkingUntil || localStatus.invited.length > 0
     if (isCold || (isLinking && load.isOverloaded)) this.#stallsUntil = now + expectedStallsMs

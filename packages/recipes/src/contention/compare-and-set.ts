@@ -22,6 +22,9 @@ export const maxAttempts = 1_000
 /** How long one call may block later ones. Application code may hang, or wait for one of them. */
 const turnMs = 5_000
 
+/** Other peers' turns take no longer than this, unless their functions wait. */
+const usualTurnMs = 100
+
 interface Target {
   readonly path: string
   readonly signal: AbortSignal | undefined
@@ -47,9 +50,10 @@ async function attempt<T>(
   prepare: Prepare<T>,
 ): Promise<T> {
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
-    await turn.wait()
+    await stallingAfter(usualTurnMs, state, path, turn.wait())
     const { epoch } = state.cursor
-    const write = await prepared(state, { path, signal }, prepare)
+    const preparing = unlessAborted(prepare(state.local.get(path)), signal)
+    const write = await stallingAfter(0, state, path, preparing)
     // Revisions may be reused in a new epoch.
     if (state.cursor.epoch !== epoch) continue
     // Check first, so that an abort reason is not mistaken for a refusal of the operation.
@@ -65,16 +69,20 @@ async function attempt<T>(
   throw contendedError(path, maxAttempts)
 }
 
-/** `prepare` may run application code, which can hang, or wait for a lock that this peer is releasing. */
-async function prepared<T>(
+/**
+ * Lets this peer's releases pass once `work` has taken `ms`. Application code, here or at the peer
+ * whose turn it is, can hang, or wait for a lock that this peer is releasing.
+ */
+async function stallingAfter<T>(
+  ms: number,
   state: KeyState,
-  { path, signal }: Target,
-  prepare: Prepare<T>,
-): Promise<() => Promise<T>> {
+  path: string,
+  work: Promise<T>,
+): Promise<T> {
   let stall: Disposable | undefined
-  const timer = realTime.setTimeout(() => (stall = stallWrites(state, path)), 0)
+  const timer = realTime.setTimeout(() => (stall = stallWrites(state, path)), ms)
   try {
-    return await unlessAborted(prepare(state.local.get(path)), signal)
+    return await work
   } finally {
     realTime.clearTimeout(timer)
     stall?.[Symbol.dispose]()

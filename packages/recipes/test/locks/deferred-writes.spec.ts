@@ -120,6 +120,24 @@ describe('the next holder', function () {
     await done(Promise.all(puts))
   })
 
+  it('does not wait for an update behind the slow update of another peer', async () => {
+    const [own, other] = await done(Promise.all([settings(first), settings(second)]))
+    const add = ({ n }) => ({ n: n + 1 })
+    // Peers that have competed take turns.
+    await done(Promise.all([own, other, own, other, own, other].map((one) => one.update(add))))
+    const held = await done(lock(first, 'a').acquire())
+    const gate = Promise.withResolvers()
+    const slow = other.update((value) => gate.promise.then(() => add(value)))
+    await cluster.run(100)
+    const waiting = own.update(add)
+    await cluster.run(50)
+    const from = Date.now()
+    await settled(cluster, held.release(), 600_000)
+    assert.ok(Date.now() - from < 2_000, 'the release has not waited for the turn')
+    gate.resolve()
+    await settled(cluster, Promise.all([slow, waiting]), 600_000)
+  })
+
   it('does not wait for updates whose function needs the lock', async () => {
     const handle = await done(settings(first))
     const change = ({ n }) => lock(first, 'a').run(() => ({ n: n + 1 }))

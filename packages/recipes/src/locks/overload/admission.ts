@@ -85,7 +85,8 @@ export class Admission {
   /** Returns the refusal of a new call, if it gets one. The options are not validated yet. */
   refusal(options: Partial<WaitingCall> | null): Promise<never> | undefined {
     const { signal, waitMs } = options ?? {}
-    if (waitMs !== undefined && this.#isHopeless(waitMs) && !signal?.aborted) return this.refuse()
+    const isHopeless = typeof waitMs === 'number' && this.#isHopeless(waitMs)
+    if (isHopeless && !signal?.aborted) return this.refuse()
     if (this.#pending < this.#limit) return undefined
     this.#noteStrain()
     // The learned limit applies only to calls like those that give up.
@@ -151,6 +152,8 @@ export class Admission {
         this.#oldest = this.#waiting.values()
         reject(reason)
       }
+      // The time before a backlog says nothing about its pace.
+      if (this.#waiting.size === 0) this.#pace = { at: this.#now, calls: 0, msPerCall: 0 }
       this.#waiting.add(admit)
       const ignoreSignal =
         signal && onAbort(signal, () => void paceAbort(signal).then(() => giveUp(signal.reason)))

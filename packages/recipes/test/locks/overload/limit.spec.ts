@@ -79,6 +79,16 @@ describe('the limit on pending lock calls', function () {
     }
   }
 
+  it('does not take the idle time before a burst for a slow pace', async () => {
+    const lone = call({})
+    await run(800)
+    const calls = burst(700, {})
+    await run(50)
+    const late = call({ waitMs: patienceMs })
+    await run(patienceMs)
+    assert.deepEqual(new Set([await lone, ...(await calls), await late]), new Set(['served']))
+  })
+
   it('refuses a flood before its first calls give up, but not a call that can wait', async () => {
     await run(patienceMs / 2, () => void burst(8, { waitMs: patienceMs }))
     const refused = calls.filter(({ end }) => end === 'ERR_QUORATE_OVERLOADED')
