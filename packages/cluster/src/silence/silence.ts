@@ -71,9 +71,10 @@ export class Silence implements Component {
     // A new process compiles the code of a term as it runs it. Under overload, that outlasts a lease.
     this.#isNew &&= state.session === undefined
     const isCold = isOverloaded && this.#isNew
-    // So do the handshakes with a crowd of learners.
+    // So do the handshakes with a crowd of learners, and their backlog after an outage.
     const isLinking = now < load.linkingUntil || localStatus.invited.length > 0
-    if (isCold || (isLinking && load.isOverloaded)) this.#stallsUntil = now + expectedStallsMs
+    if (isCold || (load.isOverloaded && (isLinking || this.isInOutage)))
+      this.#stallsUntil = now + expectedStallsMs
     const expectsStalls = canGrow && now < this.#stallsUntil
     const isNeeded = isOverloaded || expectsStalls || this.state === 'backlogged'
     const electionTimeoutMs = isNeeded && canGrow ? longMs : undefined

@@ -78,6 +78,23 @@ export const evidenceAfterCrowd: Scenario = {
   },
 }
 
+/** Guards `isBacklogged` in membership/src/probe/detector.ts. */
+export const thirtyInOutage: Scenario = {
+  name: 'thirty replicas on a slow machine keep their sessions through an outage of 2 s',
+  run: (begin) => {
+    const script = replicasOf(begin, lanTiming, 30, { linkBreakMs: 9_000 })
+    shareTwoCores(script, { ...coldFailover, stepMs: 0.6 })
+    awaitReady(script)
+    script.run(15_000)
+    script.simulation.links.backsOffLikeLinux = true
+    for (const peer of script.peers) script.isolate(peer)
+    script.run(2_000)
+    script.heal()
+    script.run(6_000)
+    script.check(script.marks('session-lost') === 0, 'no session was lost')
+  },
+}
+
 function awaitReady(script: Script): void {
   const isReady = () => script.peers.every((peer) => peer.run && script.of(peer).isReady)
   script.check(script.simulation.until(isReady, 40_000, 50), 'all are ready')
