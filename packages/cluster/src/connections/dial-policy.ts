@@ -8,6 +8,7 @@ import { supports } from '../members/feature-support.ts'
 import type { BaseParts } from '../routing/base-parts.ts'
 import type { Silence } from '../silence/silence.ts'
 import type { Urgency } from '../silence/table.ts'
+import type { LocalStatus } from '../status/local-status.ts'
 
 /**
  * Why a caller wants a temporary link:
@@ -19,7 +20,11 @@ import type { Urgency } from '../silence/table.ts'
  */
 export type DialReason = 'frame' | 'awaited' | 'upkeep' | 'probe' | 'relay'
 
-export type DialParts = BaseParts & { readonly load: Load; readonly silence: Silence }
+export type DialParts = BaseParts & {
+  readonly load: Load
+  readonly silence: Silence
+  readonly localStatus: LocalStatus
+}
 
 /** The urgency of a temporary link; `none` if it is not worth a dial, not even later. */
 export function ofDemand({ silence, load }: DialParts, reason: DialReason): Urgency | 'none' {

@@ -1,6 +1,5 @@
 import type { PeerId, Timing } from '@quorate/kernel'
 import type { Machines } from '../machines.ts'
-import type { LocalStatus } from '../status/local-status.ts'
 import type { StepContext } from './step-context.ts'
 
 /** What the shared parts of a peer are built from. */
@@ -9,5 +8,4 @@ export interface BaseParts extends Machines {
   /** The cluster's timing. It changes in place, so components must not copy its values. */
   readonly timing: Timing
   readonly context: StepContext
-  readonly localStatus: LocalStatus
 }

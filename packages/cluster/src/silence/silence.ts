@@ -1,5 +1,5 @@
 /** Computes the state of this peer, and looks up its rules in the table. */
-import { type Instant, never } from '@quorate/kernel'
+import { type Instant, never, type PeerId } from '@quorate/kernel'
 import type { ClusterInput } from '../contract/cluster.ts'
 import { maxElectionTimeoutMs } from '../load/election-timeout.ts'
 import type { Load } from '../load/load.ts'
@@ -8,7 +8,10 @@ import type { Component } from '../routing/component.ts'
 import { type PeerRules, type PeerState, peerTable } from './table.ts'
 import { recoveryMs } from './thresholds.ts'
 
-type Parts = BaseParts & { readonly load: Load }
+type Parts = BaseParts & {
+  readonly load: Load
+  readonly localStatus: { readonly invited: readonly PeerId[] }
+}
 
 /** For how long stalls are expected after the last sign. They can delay the next one. */
 const expectedStallsMs = 3_000

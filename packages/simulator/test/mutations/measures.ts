@@ -24,14 +24,14 @@ export const measures = [
   {
     name: 'an overloaded start expects stalls',
     file: 'cluster/src/silence/silence.ts',
-    find: 'isOverloaded && state.session === undefined',
+    find: 'isOverloaded && this.#isNew',
     replace: 'false',
     scenario: starvedStart,
   },
   {
     name: 'the precaution of an overloaded start ends',
     file: 'cluster/src/silence/silence.ts',
-    find: ' && state.session === undefined',
+    find: ' && this.#isNew',
     replace: '',
     scenario: starvedStart,
   },
@@ -52,16 +52,16 @@ export const measures = [
   {
     name: 'spare dials wait for a failover',
     file: 'cluster/src/load/load.ts',
-    find: 'this.isJoining || this.#urgentUntil !== undefined',
-    replace: 'this.isJoining',
-    scenario: failover.thirtyFailOver,
+    find: 'failoverTimeouts = 6',
+    replace: 'failoverTimeouts = 0',
+    scenario: crowds.invitedAfterCrash,
   },
   {
     name: 'spare dials wait for joiners',
-    file: 'cluster/src/load/load.ts',
-    find: 'this.isJoining || this.#urgentUntil !== undefined',
-    replace: 'this.#urgentUntil !== undefined',
-    scenario: overload.thirtyBroadcast,
+    file: 'cluster/src/silence/silence.ts',
+    find: 'load.isJoining ||',
+    replace: '',
+    scenario: overload.noRelayForHandshake,
   },
   {
     name: 'spare dials take turns',
@@ -145,7 +145,7 @@ export const measures = [
     file: 'replicated-state/src/learners/learners.ts',
     find: 'now + registrationMs(this.#timing)',
     replace: 'now + 60 * this.#timing.heartbeatMs',
-    scenario: outages.shortOutageOfFifteen,
+    scenario: outages.longOutages[3],
   },
   {
     name: 'the census waits for the network',
@@ -250,7 +250,7 @@ export const measures = [
     file: silentLinks,
     find: 'silentMs < doubtMs(peer, now)',
     replace: 'false',
-    scenario: failover.thirtyOnOneCore,
+    scenario: silent.overloadedPeers,
   },
   {
     name: 'overloaded voters send no copies',
@@ -309,11 +309,11 @@ export const measures = [
     scenario: crowds.quietStart,
   },
   {
-    name: 'joiners wait for their invitation',
+    name: 'learners wait for their invitation',
     file: 'cluster/src/connections/dial-policy.ts',
     find: 'return awaitsInvitation',
     replace: 'return false',
-    scenario: crowds.quietStart,
+    scenario: crowds.invitedAfterCrash,
   },
   {
     name: 'a new leader invites its learners',

@@ -1,7 +1,7 @@
 /** Many peers start at once. A waiting peer must stay idle, and the leader sets the pace. */
 import { lanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
-import { coldFailover, coldStart } from '../../world/processor.ts'
+import { coldFailover } from '../../world/processor.ts'
 import { checkUndisturbed, countTraffic, replicasOf, shareTwoCores } from '../large-clusters.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Script } from '../script.ts'
@@ -41,7 +41,7 @@ export const fiftyStart: Scenario = {
   name: 'fifty replicas start on two cores, and keep their leader while they open their spare links',
   run: (begin) => {
     const script = replicasOf(begin, lanTiming, 50)
-    shareTwoCores(script, coldStart)
+    shareTwoCores(script, { cores: 2, stepMs: 0.7, handshakeMs: 30 })
     awaitReady(script)
     script.run(8_000)
     checkUndisturbed(script)

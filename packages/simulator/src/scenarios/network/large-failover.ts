@@ -24,7 +24,7 @@ export const thirtyFailOver: Scenario = {
 }
 
 /** What the first 2.4 s of that failover may cost. */
-const budget = { datagrams: 850, dials: 62, handshakes: 8, reports: 30, retries: 50 }
+const budget = { datagrams: 770, dials: 62, handshakes: 8, reports: 30, retries: 50 }
 
 export const thirtyOnOneCore: Scenario = {
   name: 'thirty peers on one core keep their sessions through a failover',

@@ -86,7 +86,7 @@ const broadcastingStart = (what: string, catchesUp: boolean): Scenario => ({
     const messaging = new Messaging(script.simulation)
     const chatter = (run: ProcessRun) => {
       messaging.send(run, undefined)
-      script.world.after(500, () => chatter(run))
+      script.world.after(150, () => chatter(run))
     }
     const onStart = (run: ProcessRun) =>
       script.world.after(0, () => {
