@@ -145,7 +145,7 @@ export const measures = [
     file: 'replicated-state/src/learners/learners.ts',
     find: 'now + registrationMs(this.#timing)',
     replace: 'now + 60 * this.#timing.heartbeatMs',
-    scenario: outages.longOutages[3],
+    scenario: crowds.thirtyInOutage,
   },
   {
     name: 'the census waits for the network',
