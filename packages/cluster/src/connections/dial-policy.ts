@@ -44,7 +44,8 @@ export function ofWanted(
   const voters = state.configuration?.voters ?? []
   const isVoter = voters.includes(id)
   if (!load.isLarge || peer === leader || (isVoter && voters.includes(peer))) return 'urgent'
-  // A dial to a host that is gone costs no handshake, but would hold up the others.
+  // A dial to a host that is gone costs no handshake, but would hold up the others. It does cost
+  // a learner some work, so it waits until the urgent work is done.
   const isDead = membership.get(peer)?.status === 'dead' || hasEnded
   if (isDead) return load.hasUrgentWork && !isVoter ? 'spare' : 'urgent'
   if (leader === id) return 'needed'

@@ -41,7 +41,7 @@ export class JoinWave {
     const hasAdvanced = waiting < this.#waiting && (now < this.#until || areMany)
     const periodMs = safetyPeriodOf(this.#timing)
     if (now >= this.#until && (hasLeader || !isLargeGroup(this.#waiting + 1))) this.#begunAt = now
-    if (hasBegun && now >= this.#until) this.#admitted = undefined
+    if ((hasBegun || hasAdvanced) && now >= this.#until) this.#admitted = undefined
     if (hasAdvanced) {
       const count = this.#admitted ? this.#admitted.count + this.#waiting - waiting : 0
       this.#admitted = { from: this.#admitted?.from ?? now, to: now, count }

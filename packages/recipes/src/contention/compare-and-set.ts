@@ -40,7 +40,9 @@ export async function compareAndSet<T>(
 ): Promise<T> {
   using _ = deferWrite(state, place.path)
   await state.sync({ signal: place.signal })
-  const options = { ...place, turnMs, maxWaitMs: turnMs }
+  const whileBehind = <U>(wait: Promise<U>): Promise<U> =>
+    stallingAfter(usualTurnMs, state, place.path, wait)
+  const options = { ...place, turnMs, maxWaitMs: turnMs, whileBehind }
   return await withTurn(state, options, (turn) => attempt(state, { ...place, turn }, prepare))
 }
 
@@ -50,7 +52,7 @@ async function attempt<T>(
   prepare: Prepare<T>,
 ): Promise<T> {
   for (let attempt = 1; attempt <= maxAttempts; attempt++) {
-    await stallingAfter(usualTurnMs, state, path, turn.wait())
+    await turn.wait()
     const { epoch } = state.cursor
     const preparing = unlessAborted(prepare(state.local.get(path)), signal)
     const write = await stallingAfter(0, state, path, preparing)

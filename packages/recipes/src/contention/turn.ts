@@ -40,6 +40,8 @@ export interface TurnOptions extends Omit<SerializeOptions, 'path'> {
   readonly path: string
   /** How long the first ticket may block the others before they remove it. */
   readonly maxWaitMs: number
+  /** Wraps each wait for another process's ticket. */
+  readonly whileBehind?: <T>(wait: Promise<T>) => Promise<T>
 }
 
 /**
@@ -78,7 +80,7 @@ export class Turn {
 
   /** Resolves when the caller may try, or when `isUseful` says that it has nothing to try. */
   async wait(isUseful: () => boolean = () => true): Promise<void> {
-    const { signal, maxWaitMs } = this.#options
+    const { signal, maxWaitMs, whileBehind } = this.#options
     signal?.throwIfAborted()
     if (this.#line.callsToQueue > 0 || this.#first() !== undefined) this.#join()
     if (this.#ticket === undefined) return
@@ -88,7 +90,8 @@ export class Turn {
       if (first === undefined || first === own || !isUseful()) return
       this.#line.callsToQueue = callsQueuedAtOnce
       const causes = { paths: [first], afterMs: maxWaitMs, isUnref: true }
-      const isOverdue = await new Waiter({ state: this.#state, signal }).wait(causes)
+      const wait = new Waiter({ state: this.#state, signal }).wait(causes)
+      const isOverdue = await (whileBehind?.(wait) ?? wait)
       signal?.throwIfAborted()
       if (isOverdue && isUseful()) abandonKey(this.#state, first)
     }
