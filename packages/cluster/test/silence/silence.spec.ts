@@ -114,12 +114,13 @@ describe('the election timeout', () => {
     assert.deepEqual(inputs.slice(1), [longer])
   })
 
-  it('grows while the backlog of an outage lasts', () => {
+  it('grows while the backlog of an outage lasts, and for 3 s more', () => {
     const { at, inputs } = peerWith({ loadFactor: 2, isolation: { heardAgainAt: 0 } })
-    at(2_499)
-    assert.deepEqual(inputs, [longer])
-    at(2_500)
-    assert.deepEqual(inputs, [longer, { type: 'overload' }])
+    const precaution = { ...longer, expectsStalls: true }
+    for (const now of [2_499, 5_498]) at(now)
+    assert.deepEqual(inputs, [precaution])
+    at(5_499)
+    assert.deepEqual(inputs, [precaution, { type: 'overload' }])
   })
 })
 
