@@ -33,6 +33,12 @@ export class BaselineEntry implements Component {
     return this.#asked?.retryAt
   }
 
+  /** An observer asks with its first operation, and an operation is no news. */
+  dueAt(now: Instant): Instant | undefined {
+    const { state } = this.#parts
+    return this.#options.voter === false && state.replica.limits.isProvisional ? now : undefined
+  }
+
   work(now: Instant): void {
     const { id, state, election, timing, context, connections } = this.#parts
     const { leader } = election
