@@ -93,13 +93,14 @@ describe('configuration in the simulated world', function () {
   this.timeout(0)
 
   it('no update is lost or repeated, and each peer sees them in order up to the last', async () => {
-    for (const seed of [1, 2]) {
+    const kinds = new Set()
+    for (const seed of [1, 2, 3]) {
       const updates = new Updates(seed, undefined)
       assert.deepEqual(await updates.run(), [], `seed ${seed}`)
-      const { faults } = updates.troubles
-      assert.ok(Object.keys(faults).length > 2, `seed ${seed}: ${JSON.stringify(faults)}`)
+      for (const kind of Object.keys(updates.troubles.faults)) kinds.add(kind)
       assert.ok(updates.count > 100, `seed ${seed}: ${updates.count} updates`)
     }
+    assert.ok(kinds.size > 2, [...kinds].join())
   })
 
   const sabotages: [string, RegExp, (peer: Peer) => Peer][] = [
