@@ -1,5 +1,6 @@
 import type { Scenario } from '../scenario.ts'
 import { adapterScenarios } from './adapters.ts'
+import { jobScenarios } from './jobs.ts'
 import { keyScenarios } from './keys.ts'
 import { lockScenarios } from './locks.ts'
 import { queueScenarios } from './queues.ts'
@@ -10,6 +11,7 @@ export const scenarios: readonly Scenario[] = [
   ...keyScenarios,
   ...lockScenarios,
   ...queueScenarios,
+  ...jobScenarios,
   ...recipeScenarios,
   ...adapterScenarios,
   ...toolScenarios,

@@ -4,13 +4,13 @@ import { counter, queue, scheduler } from 'quorate/recipes'
 import { each, type Scenario, type Stage, times, until, untilQuiet } from '../scenario.ts'
 
 /** Resolves when a worker has called `handler` for this many items. */
-async function work(items, count: number, handler = () => {}) {
+export async function work(items, count: number, handler = (_job) => {}, options = {}) {
   let calls = 0
-  const handle = () => {
+  const handle = (job) => {
     calls++
-    handler()
+    return handler(job)
   }
-  const worker = items.process(handle, { concurrency: 50, attempts: 1 })
+  const worker = items.process(handle, { concurrency: 50, attempts: 1, ...options })
   await until(() => calls >= count)
   await worker.stop()
 }
