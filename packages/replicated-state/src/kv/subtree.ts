@@ -16,7 +16,7 @@ export interface SubtreeRange {
   readonly recursive: boolean
 }
 
-const namesPerRead = 256
+const pathsPerRead = 256
 
 /** The first keys of the range. A page ends early once its values exceed `maxPageBytes`. */
 export function readSubtree(
@@ -27,36 +27,46 @@ export function readSubtree(
   const { after, before, limit, recursive } = range
   const entries: KeyValue[] = []
   let bytes = 0
-  for (const each of pathsFrom(tree, path, after, recursive ? Number.POSITIVE_INFINITY : 1)) {
-    if (before !== undefined && !precedes(each, before)) break
+  let hasMore = false
+  const visit = (each: string): boolean => {
+    if (before !== undefined && !precedes(each, before)) return false
     const key = tree.get(each)
-    if (key === undefined) continue
-    if (entries.length === limit || bytes >= maxPageBytes) return { entries, hasMore: true }
+    if (key === undefined) return true
+    hasMore = entries.length === limit || bytes >= maxPageBytes
+    if (hasMore) return false
     entries.push(key)
     bytes += key.value.length
+    return true
   }
-  return { entries, hasMore: false }
+  walk({ tree, visit }, path, after, recursive ? Number.POSITIVE_INFINITY : 1)
+  return { entries, hasMore }
 }
 
-/** Yields the paths that follow `after`, down to `depth` levels below `path`. */
-function* pathsFrom(
-  tree: Tree,
-  path: string,
-  after: string | undefined,
-  depth: number,
-): Generator<string, void, undefined> {
+interface Walker {
+  readonly tree: Tree
+  /** Returns false to end the walk. */
+  readonly visit: (path: string) => boolean
+}
+
+/**
+ * Visits the paths that follow `after`, down to `depth` levels below `path`. Returns false once the
+ * walk has ended. It is no generator, because each path would then pass through every level above it.
+ */
+function walk(walker: Walker, path: string, after: string | undefined, depth: number): boolean {
   const prefix = path === rootPath ? path : `${path}/`
-  const isInside = after?.startsWith(prefix) === true
-  if (after === undefined || precedes(after, path)) yield path
-  else if (after !== path && !isInside) return
-  if (depth === 0 || !tree.hasChildren(path)) return
-  let name = isInside ? after?.slice(prefix.length).split('/', 1)[0] : undefined
-  if (name !== undefined) yield* pathsFrom(tree, childOf(path, name), after, depth - 1)
+  const name = after?.startsWith(prefix) ? after.slice(prefix.length).split('/', 1)[0] : undefined
+  if (after === undefined || precedes(after, path)) {
+    if (!walker.visit(path)) return false
+  } else if (after !== path && name === undefined) return true
+  if (depth === 0) return true
+  let last = name === undefined ? undefined : childOf(path, name)
+  if (last !== undefined && !walk(walker, last, after, depth - 1)) return false
   do {
-    const names = tree.children(path, { after: name, limit: namesPerRead })
-    for (const each of names) yield* pathsFrom(tree, childOf(path, each), undefined, depth - 1)
-    name = names[namesPerRead - 1]
-  } while (name !== undefined)
+    const children = walker.tree.pageOfChildPaths(path, { after: last, limit: pathsPerRead })
+    for (const child of children) if (!walk(walker, child, undefined, depth - 1)) return false
+    last = children[pathsPerRead - 1]
+  } while (last !== undefined)
+  return true
 }
 
 /** Compares segment by segment. No path contains NUL, and it sorts before every character. */

@@ -94,7 +94,12 @@ export class Tree {
 
   /** The sorted names one level below `path`, those of implicit parents included. */
   children(path: string, range: Range = {}): string[] {
-    return this.#level(path)?.paths(ofPaths(path, range)).map(nameOf) ?? []
+    return this.pageOfChildPaths(path, ofPaths(path, range)).map(nameOf)
+  }
+
+  /** @internal `children` with full paths, also as bounds. The tree looks these strings up without hashing them again. */
+  pageOfChildPaths(path: string, range: Range): string[] {
+    return this.#level(path)?.paths(range) ?? []
   }
 
   /** How many names one level below `path` lie between the bounds. */
