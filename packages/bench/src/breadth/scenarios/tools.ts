@@ -89,7 +89,7 @@ async function observers(stage: Stage) {
   const views = {
     overview: 1,
     'keys&path=/users': 1,
-    'queue-items&name=mails': 1,
+    'queue&name=mails': 1,
     locks: 10,
     jobs: 10,
     queues: 10,
