@@ -8,6 +8,9 @@ import { textOf } from './utf8.ts'
 
 /** The maximum length of a varint. */
 const numberBytes = 10
+/** A new view for each number would cost more than the copy into this one. */
+const doubleBytes = new Uint8Array(8)
+const doubleView = new DataView(doubleBytes.buffer)
 
 /** The reader that generated codecs use. Reading past the end throws. */
 export class WireReader {
@@ -64,8 +67,8 @@ export class WireReader {
 
   double(): number {
     const start = this.#take(8)
-    const { buffer, byteOffset } = this.#bytes
-    return new DataView(buffer, byteOffset + start).getFloat64(0, true)
+    for (let i = 0; i < 8; i++) doubleBytes[i] = this.#bytes[start + i] as number
+    return doubleView.getFloat64(0, true)
   }
 
   /** Returns a view into the input, not a copy. */

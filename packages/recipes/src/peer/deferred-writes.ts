@@ -5,10 +5,19 @@
 import { peerTables } from './peer-cache.ts'
 
 /** The calls that began between two releases. */
-interface Batch {
-  open: number
+class Batch implements Disposable {
+  open = 0
   /** Set once a release waits for this batch and the earlier ones. */
-  ended?: PromiseWithResolvers<void> | undefined
+  ended: PromiseWithResolvers<void> | undefined
+  readonly #onClosed: () => void
+
+  constructor(onClosed: () => void) {
+    this.#onClosed = onClosed
+  }
+
+  [Symbol.dispose](): void {
+    if (--this.open === 0) this.#onClosed()
+  }
 }
 
 /** Calls that may wait for each other, and so stall together. */
@@ -19,22 +28,22 @@ interface Line {
 
 const linesOf = peerTables<Line>('deferred-writes')
 
-/** Makes this peer's later releases wait until the result is disposed. A call that may stall names its line. */
+/** Makes this peer's later releases wait until the result is disposed, once. A call that may stall names its line. */
 export function deferWrite(state: object, name = ''): Disposable {
   const lines = linesOf(state)
   const line = lines.get(name) ?? { batches: [], stalls: 0 }
   const { batches } = line
   if (batches.length === 0) lines.set(name, line)
-  if (batches.length === 0 || batches.at(-1)?.ended) batches.push({ open: 0 })
-  const batch = batches.at(-1) as Batch
-  batch.open++
-  return {
-    [Symbol.dispose]() {
-      batch.open--
+  if (batches.length === 0 || batches.at(-1)?.ended) {
+    const onClosed = () => {
       while (batches[0]?.open === 0) batches.shift()?.ended?.resolve()
       if (batches.length === 0) lines.delete(name)
-    },
+    }
+    batches.push(new Batch(onClosed))
   }
+  const batch = batches.at(-1) as Batch
+  batch.open++
+  return batch
 }
 
 /** Lets releases pass the line until the result is disposed, because its calls may be waiting for one. */

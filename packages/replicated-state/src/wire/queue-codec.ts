@@ -107,14 +107,11 @@ export function readQueueAction(wire: WireAction, codec: StepCodec): QueueAction
   if (steps === undefined || wire.items.some(({ kind }) => kind >= ifExistsKinds.length))
     return undefined
   switch (type) {
-    case 'put':
-      return {
-        type,
-        puts: wire.items.map(readPut),
-        capacity: wire.capacity,
-        ...(wire.dueUntil !== undefined && { dueUntil: wire.dueUntil }),
-        steps,
-      }
+    case 'put': {
+      const { capacity, dueUntil } = wire
+      const action = { type, puts: wire.items.map(readPut), capacity, steps }
+      return dueUntil === undefined ? action : { ...action, dueUntil }
+    }
     case 'list':
       return { type, listings: wire.listings.map((one) => ({ ...one, path: one.path ?? '' })) }
     case 'work':
@@ -182,7 +179,7 @@ function readWork(wire: WireAction, codec: StepCodec): WorkAction | undefined {
   const { consumer, listing, now, isClockConfirmed, startedThrough, claim, deadLetter } = wire
   const endings = wire.endings.map((ending) => readEnding(ending, codec))
   if (!endings.every((ending) => ending !== undefined)) return undefined
-  return {
+  const action: WorkAction = {
     type: 'work',
     consumer,
     listing: listing && {
@@ -196,8 +193,8 @@ function readWork(wire: WireAction, codec: StepCodec): WorkAction | undefined {
     occurrences: wire.occurrences.map(readOccurrence),
     endings,
     claim: claim && { ...claim, limits: claim.limits, rate: claim.rate },
-    ...(deadLetter !== undefined && { deadLetter }),
   }
+  return deadLetter === undefined ? action : { ...action, deadLetter }
 }
 
 function readOccurrence({ at, next, skipped, ...rest }: WireOccurrence): Occurrence {
@@ -208,6 +205,9 @@ function readEnding(wire: WireEnding, codec: StepCodec): Ending | undefined {
   const { item, claim, error, dueAt, startedAt, durationMs, isCrash, keepsAttempt } = wire
   const type = endingKinds[wire.kind]
   if (type === undefined) return undefined
+  // Most endings are these, and the spreads below are slow.
+  if (type === 'complete' && startedAt === undefined && wire.steps.length === 0)
+    return { type, item, claim }
   const of = { item, claim, ...(startedAt !== undefined && { startedAt, durationMs }) }
   if (type === 'back-off') return { type, ...of, error, dueAt, isCrash }
   if (type === 'postpone') return { type, ...of, dueAt }

@@ -35,12 +35,16 @@ export function producer<T>(
   { capacity, encode }: { readonly capacity: number | undefined } & Pick<Encoding<T>, 'encode'>,
 ): Producer<T> {
   const { path } = address
-  const add = async (value: T, options: PutOptions, waits: boolean) => {
-    const item = checkedItem(address, () => encode(value, path), options)
+  const lineOf = (waits: boolean) => {
     // Each capacity has its own line, because there may be space for one and not another.
     const name = `put ${waits} ${capacity} ${path}`
-    const line = { name, rules: rulesOf(address, name, capacity, waits) }
-    using _ = deferWrite(address.peer.state, waits ? name : undefined)
+    return { name, waits, rules: rulesOf(address, name, capacity, waits) }
+  }
+  const tryLine = lineOf(false)
+  const putLine = capacity === undefined ? tryLine : lineOf(true)
+  const add = async (value: T, options: PutOptions, line: typeof putLine) => {
+    const item = checkedItem(address, () => encode(value, path), options)
+    using _ = deferWrite(address.peer.state, line.waits ? line.name : undefined)
     const code = await joinLine(address, line, item, options.signal)
     if (code === 'exists' || (code === 'ignored' && item.transaction !== undefined))
       throw itemExistsError(path, item.id as string)
@@ -50,9 +54,9 @@ export function producer<T>(
   }
   return {
     async put(value, options = {}) {
-      await add(value, options, capacity !== undefined)
+      await add(value, options, putLine)
     },
-    tryPut: (value, options = {}) => add(value, options, false),
+    tryPut: (value, options = {}) => add(value, options, tryLine),
   }
 }
 

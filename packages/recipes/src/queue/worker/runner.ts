@@ -124,7 +124,7 @@ export class ItemRunner<T> {
       const lost = `was lost during attempt ${attempt} of ${settings.attempts}`
       this.#onLost(held, loss, lost, { err: end.error, attempt })
     } else if (end.cause === 'returned')
-      end = await this.#onReturned(held, { end, loss, ...wishes }, freeSlot)
+      end = await this.#onReturned(held, { end, loss, wishes }, freeSlot)
     else await this.#onUnsuccessful(held, end, freeSlot)
     freeSlot()
     if (role === undefined && end) this.#reporter.publish(end, end.cause === 'timeout')
@@ -133,9 +133,14 @@ export class ItemRunner<T> {
   /** Returns how the attempt has ended after all; undefined if it does not count as one. */
   async #onReturned(
     held: HeldItem,
-    { end, loss, delayMs, commit }: Wishes & { readonly end: AttemptEnd; readonly loss: Loss },
+    {
+      end,
+      loss,
+      wishes,
+    }: { readonly end: AttemptEnd; readonly loss: Loss; readonly wishes: Wishes },
     freeSlot: () => void,
   ): Promise<AttemptEnd | undefined> {
+    const { delayMs, commit } = wishes
     const port = portOf(this.#definition.peer)
     const need = delayMs === undefined ? commit && 'completeWith' : 'postpone'
     if (need !== undefined && !port.hasNewRules()) {

@@ -74,7 +74,7 @@ export const releaseMutations: readonly Mutation[] = [
   {
     invariant: 'K3',
     name: 'a release is not named in the answer to a read',
-    edits: [{ file: leader, find: 'lastRelease > index &&', replace: 'false &&' }],
+    edits: [{ file: leader, find: 'lastRelease > index ?', replace: 'false ?' }],
     scenario: lookAtLaggingPeer,
   },
   {
