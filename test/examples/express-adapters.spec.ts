@@ -233,8 +233,16 @@ describe("the Express example's", function () {
           resetTime,
         })
       }
-      await advance(5_000)
+      await advance(10_000)
       assert.deepEqual((await cluster.peers[0].state.children('/hits')).names, [])
+    })
+
+    it('does not start a window again for a request whose write arrives after its end', async () => {
+      const [a, b] = storesOf('shop', 2_000)
+      await a.increment('ada')
+      // The wall clock stays, so the next call is one from that window.
+      await cluster.advance(6_500)
+      assert.equal((await b.increment('ada')).totalHits, 2)
     })
 
     it('gives each request of a flood its own number, apart from other keys and limiters', async () => {

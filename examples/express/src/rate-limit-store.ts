@@ -15,7 +15,9 @@ export function rateLimitStore(peer: Peer, name: string, { timeoutMs = 5_000 } =
 
   async function add(key: string, delta: bigint) {
     const window = windowNow()
-    const options = { ttlMs: Math.ceil(windowMs), signal: AbortSignal.timeout(timeoutMs) }
+    // A write can arrive after its window. If the key had expired by then, it would count from 1.
+    const ttlMs = Math.ceil(windowMs + timeoutMs)
+    const options = { ttlMs, signal: AbortSignal.timeout(timeoutMs) }
     const result = await peer.state.tryAdd(pathOf(key, window), delta, options)
     return { sum: Number(result.sum), resetTime: endOf(window) }
   }
