@@ -170,7 +170,7 @@ export const operations: Record<string, Case> = {
     for (const { ip } of service.pods) assert.ok(members.includes(`${ip}:7400`), members)
     const failure = {
       code: 2,
-      stderr: /discovery.kubernetes.selector must be .*the API server says/,
+      stderr: /--kubernetes must be a label selector .*the API server says/,
     }
     await assert.rejects(pod.exec(...command, '--kubernetes', 'app in orders'), failure)
   },

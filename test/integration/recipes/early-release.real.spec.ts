@@ -1,11 +1,13 @@
 /** Releases that count before their commit, between peers in worker threads. */
 import assert from 'node:assert/strict'
 import { lock } from '@quorate/recipes'
+import { noWorkers } from '@quorate/test-support/each-thread'
+import { onTcpAlone } from '@quorate/test-support/each-transport'
 import { bootstrapPeers, stopAll, uniqueCluster } from '@quorate/test-support/peers'
 import { until } from '@quorate/test-support/until'
 import type { Peer } from 'quorate'
 
-describe('an early release with worker: true', function () {
+onTcpAlone('an early release with worker: true', noWorkers, function () {
   this.timeout(60_000)
   let peers: Peer[]
 
