@@ -38,9 +38,7 @@ describe("the host's registry", function () {
 
   async function start(system, kind: 'released' | 'auto' | 'expect'): Promise<PeerProcess> {
     const bootstrap = kind === 'expect' ? { expect: 1 } : 'auto'
-    // A process that imitates another system finds no binary for QUIC.
-    const links = system.platform === 'linux' ? {} : { transport: 'tcp' }
-    const options = { cluster, secret, bootstrap, discovery: { lan: false }, ...links }
+    const options = { cluster, secret, bootstrap, discovery: { lan: false } }
     const program = kind === 'released' ? released.program() : undefined
     const started = await PeerProcess.start(options, onSystem(system, folder), program)
     processes.push(started)

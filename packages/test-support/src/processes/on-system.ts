@@ -12,6 +12,8 @@ export function onSystem({ platform, ignoresLocks }: System, directory: string):
     'env',
     `TMPDIR=${directory}`,
     `QUORATE_TEST_SYSTEM=${platform}`,
+    // Only this system's binary for QUIC is installed.
+    ...(platform === process.platform ? [] : ['QUORATE_TRANSPORT=tcp']),
     // The loader of native libraries reads this.
     `npm_config_platform=${process.platform}`,
     `QUORATE_TEST_LOCKS=${ignoresLocks ? 'ignored' : 'taken'}`,
