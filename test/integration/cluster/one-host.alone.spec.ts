@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { mayBeWorker } from '@quorate/test-support/each-thread'
-import { transport } from '@quorate/test-support/each-transport'
+import { onTcpAlone, transport } from '@quorate/test-support/each-transport'
 import {
   bytes,
   createPeer,
@@ -186,7 +186,7 @@ describe('peers with expect on one machine', function () {
     assert.ok(Math.min(...durationsMs) < probeIntervalMs, `${durationsMs}`)
   })
 
-  describe('with a registry in the temporary directory', () => {
+  onTcpAlone('with a registry in the temporary directory', 'FreeBSD has no binary for QUIC', () => {
     const inside = (directory: string) => onSystem({ platform: 'freebsd' }, directory)
     const secret = randomUUID()
 
