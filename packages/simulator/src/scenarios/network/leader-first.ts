@@ -1,5 +1,6 @@
 /** A joiner dials the leader first, and loses nothing by that. Guards cluster/src/connections/leader-first.ts. */
 import { decodeTags } from '@quorate/cluster'
+import { lanTiming } from '@quorate/kernel'
 import type { SimulatedPeer } from '../../peer.ts'
 import { dispatch } from '../../process-run.ts'
 import type { Scenario } from '../scenario.ts'
@@ -12,6 +13,8 @@ export const joinersThatWrite: readonly Scenario[] = [3, 30].map((size) => ({
   name: `a joiner beside ${size} peers writes over the leader's link alone, and links to all voters if it stays`,
   run: (begin) => {
     const { script, others } = running(begin, {}, size)
+    // After a crowd's start, the leader invites joiners for a while. Those dial all voters in turn.
+    script.run(lanTiming.sessionTimeoutMs)
     const joiner = script.start({ hasBootstrap: false })
     const isKnown = () => {
       script.check(script.of(joiner).missingVoters.length === 0, 'it misses no voter')
