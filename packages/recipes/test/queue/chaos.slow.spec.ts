@@ -20,12 +20,15 @@ class Work {
   readonly #maybeDone = new Set<string>()
   readonly #firsts: { readonly token: bigint; readonly position: number }[] = []
   readonly #counted = { surely: 0n, perhaps: 0n }
+  /** How often a consumer holds its item for long. Only then can a fault end its session meanwhile. */
+  readonly #longChance: number
   #number = 0
   #isOver = false
   done = 0
   again = 0
 
   constructor(seed: number, through: ((peer: Peer) => Peer) | undefined) {
+    this.#longChance = seed % 4 === 0 ? 0.5 : 0.04
     const application = async (run: ApplicationRun) => {
       await Promise.all([this.#produce(run), this.#consume(run)])
     }
@@ -87,7 +90,7 @@ class Work {
       this.#held.set(run, item)
       const { world } = this.troubles.cluster
       // Sometimes hold the item for longer than the session timeout.
-      await run.pause(1, world.chance(0.04) ? 9_000 : 300)
+      await run.pause(1, world.chance(this.#longChance) ? 9_000 : 300)
       this.#held.delete(run)
       if (world.chance(0.2)) await item.giveBack()
       else await this.#finish(run, item, one)
@@ -144,7 +147,7 @@ describe('queues in the simulated world', function () {
 
   it('every item is done and counted, by one consumer at a time, in order', async () => {
     const works: Work[] = []
-    for (const seed of [1, 2, 3]) {
+    for (const seed of [1, 2, 3, 4]) {
       const work = new Work(seed, undefined)
       assert.deepEqual(await work.run(), [], `seed ${seed}`)
       works.push(work)
