@@ -28,7 +28,7 @@ interface Line {
 
 const linesOf = peerTables<Line>('deferred-writes')
 
-/** Makes this peer's later releases wait until the result is disposed, once. A call that may stall names its line. */
+/** Makes this peer's later releases wait until the result is disposed. Dispose of it only once, because calls share it. A call that may stall names its line. */
 export function deferWrite(state: object, name = ''): Disposable {
   const lines = linesOf(state)
   const line = lines.get(name) ?? { batches: [], stalls: 0 }

@@ -58,7 +58,7 @@ function walk(walker: Walker, path: string, after: string | undefined, depth: nu
   if (after === undefined || precedes(after, path)) {
     if (!walker.visit(path)) return false
   } else if (after !== path && name === undefined) return true
-  if (depth === 0) return true
+  if (depth === 0 || !walker.tree.hasChildren(path)) return true
   let last = name === undefined ? undefined : childOf(path, name)
   if (last !== undefined && !walk(walker, last, after, depth - 1)) return false
   do {

@@ -97,7 +97,7 @@ export class Tree {
     return this.pageOfChildPaths(path, ofPaths(path, range)).map(nameOf)
   }
 
-  /** @internal `children` with full paths, also as bounds. The tree looks these strings up without hashing them again. */
+  /** @internal Like `children`, but the results and the bounds are full paths. They are the tree's own strings, so looking them up is cheap. */
   pageOfChildPaths(path: string, range: Range): string[] {
     return this.#level(path)?.paths(range) ?? []
   }
